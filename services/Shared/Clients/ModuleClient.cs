@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Senders;
 
 namespace Broadsheet.Clients;
 
@@ -21,6 +22,10 @@ public sealed class ModuleClient(
 
     public Task<Result<BackupContents>> ListPartsAsync(ModuleManifest service, CancellationToken cancellation) =>
         GetAsync<BackupContents>(GetUrl(service, service.BackupPath), cancellation);
+
+    /// <inheritdoc cref="Sender.ListInUseAsync"/>
+    public Task<Result<string[]>> ListSendersInUseAsync(ModuleManifest service, CancellationToken cancellation) =>
+        GetAsync<string[]>(GetUrl(service, Sender.GetPath(service.Service)), cancellation);
 
     /// <summary>Forwards a request of a backup or a restore. False if the service does not answer.</summary>
     public Task<bool> TryForwardPartAsync(HttpContext context, ModuleManifest service, string path) =>

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Logging;
 using Broadsheet.Hosting.Metrics;
+using Broadsheet.Hosting.Senders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -16,11 +17,13 @@ internal sealed partial class JobRunner(
     IEnumerable<Job> jobs,
     IServiceProvider services,
     TimeProvider time,
-    ILogger<JobRunner> logger
+    ILogger<JobRunner> logger,
+    SendingHold? hold = null
 ) : IHostedLifecycleService, IDisposable
 {
     private const int MaxErrorLength = 300;
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan HoldPause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ReleaseLimit = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentDictionary<Job, JobStatus> statuses = new(
@@ -92,6 +95,9 @@ internal sealed partial class JobRunner(
     // Returns the pause before the next run.
     private async Task<TimeSpan> RunAsync(Job job, CancellationToken token)
     {
+        if (hold?.Stops(job.Schedule.Name) == true)
+            return HoldPause;
+
         var (started, interval) = (time.GetTimestamp(), job.Schedule.Interval);
         try
         {

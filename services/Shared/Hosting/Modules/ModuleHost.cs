@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Senders;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -71,6 +72,11 @@ public static class ModuleHost
                 )
                 .ExcludeFromDescription();
             routes.MapBackupParts(backup, manifest.Service);
+            routes
+                .MapGet(Sender.GetPath(manifest.Service), (CancellationToken cancellation) =>
+                    Sender.ListInUseAsync(routes.ServiceProvider, cancellation)
+                )
+                .ExcludeFromDescription();
         }
         if (manifest.ErasurePath is not { } erasure)
             return;

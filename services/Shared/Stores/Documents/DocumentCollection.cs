@@ -39,6 +39,10 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
         return await SelectCountAsync(query, cancellation);
     }
 
+    /// <summary>Whether the collection has a record.</summary>
+    public async Task<bool> AnyAsync(CancellationToken cancellation) =>
+        (await SelectAsync(new() { Limit = 1 }, cancellation)).Count > 0;
+
     /// <summary>Reads all records of a small collection, by id.</summary>
     public Task<IReadOnlyList<T>> ScanAsync(CancellationToken cancellation) => SelectAsync(new(), cancellation);
 
