@@ -6,6 +6,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Publication.Addresses;
 using Broadsheet.Publication.Design;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Library;
@@ -59,6 +60,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         services.AddDocuments(Manifest.Service, MirrorStore.Schema);
         services.AddSingleton<MirrorStore>().AddSingleton<MirrorService>().AddJob<MirrorChecker>();
         services.AddSiteRecords(Manifest.Service);
+        builder.AddAddressKeeper();
         builder.AddSiteSettings();
         services.AddSingleton<DesignStore>().AddSingleton<DesignCheck>();
         services.AddRedirects();
@@ -84,6 +86,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         api.MapLibrary();
         api.MapRecordings();
         api.MapUploads();
+        operators.MapAddress();
         operators.MapMirrors();
         operators.MapSiteSettings();
         operators.MapDesign();

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Publication.Addresses;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication;
@@ -16,7 +17,11 @@ internal static class SiteRecordRegistration
                 IsJournaled = true,
             },
             (provider, row, cancellation) =>
-                provider.GetRequiredService<SiteRecordStore>().RestoreAsync(row, cancellation)
+                row.Kind == SiteRecordKinds.Address
+                    ? provider
+                        .GetRequiredService<AddressKeeper>()
+                        .RestoreAsync(row.ToRecord().Read<AddressRecord>()!, cancellation)
+                    : provider.GetRequiredService<SiteRecordStore>().RestoreAsync(row, cancellation)
         );
         services.AddSingleton<SiteRecordCopy, StoredSiteRecords>().AddSingleton<SiteRecordStore>();
     }

@@ -4,6 +4,9 @@ namespace Broadsheet.Contracts;
 public static class SiteRecordKinds
 {
     public const string Settings = "settings";
+
+    /// <summary>The <see cref="AddressRecord"/>.</summary>
+    public const string Address = "address";
     public const string Section = "section";
 
     /// <summary>The former name of a renamed section that another section has taken.</summary>

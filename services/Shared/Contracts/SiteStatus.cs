@@ -11,6 +11,9 @@ public sealed record SiteStatus
     /// <summary>The configured public address.</summary>
     public required string Address { get; init; }
 
+    /// <summary>Whether this is the real site or a copy.</summary>
+    public SiteRole Role { get; init; }
+
     /// <summary>The transport of events: <c>memory</c> or <c>rabbitmq</c>.</summary>
     public required string Bus { get; init; }
 

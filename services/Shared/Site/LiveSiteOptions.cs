@@ -17,6 +17,7 @@ internal sealed partial class LiveSiteOptions(
 {
     private static readonly string[] Kinds =
     [
+        SiteRecordKinds.Address,
         SiteRecordKinds.Settings,
         SiteRecordKinds.Section,
         SiteRecordKinds.Author,
@@ -48,6 +49,8 @@ internal sealed partial class LiveSiteOptions(
         catch (OptionsValidationException exception) when (last is not null)
         {
             Log.Invalid(logger, exception.Message);
+            // A copy often has another configuration, and must know that it is one all the same.
+            last.Value.UseAddressRecord(records);
             return last.Value;
         }
     }

@@ -1,6 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Site.Design;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -14,6 +16,8 @@ namespace Broadsheet.Site;
 public sealed partial class SiteOptions : IValidatableObject
 {
     private Taxonomy? taxonomy;
+    private AddressRecord? addressRecord;
+    private SiteAddresses? addresses;
 
     /// <summary>Name of the publication, as on the masthead.</summary>
     [Required]
@@ -26,6 +30,15 @@ public sealed partial class SiteOptions : IValidatableObject
         get => field ?? $"http://localhost:{LocalPort}";
         set => field = string.IsNullOrWhiteSpace(value) ? null : value;
     }
+
+    /// <summary>Whether this is a copy, such as a staging site, which must send nothing.</summary>
+    public bool IsCopy { get; set; }
+
+    /// <summary>Confirms a move in advance. It counts only while it is the same URL as <c>Address</c>.</summary>
+    public string? MovedTo { get; set; }
+
+    /// <summary>URLs that the site had before release 0.6. Its data remembers later ones.</summary>
+    public IList<string> FormerAddresses { get; } = [];
 
     /// <summary>
     /// URL of the newsroom and the operators' pages, if they have a host name of their own: scheme and host. Scripts of
@@ -192,6 +205,15 @@ public sealed partial class SiteOptions : IValidatableObject
 
     internal IReadOnlyList<string> FormerNames { get; set; } = [];
 
+    internal void UseAddressRecord(SiteRecords records)
+    {
+        addressRecord = records.Find<AddressRecord>(SiteRecordKinds.Address, AddressRecord.Key);
+        addresses = null;
+    }
+
+    /// <summary>The site's role and its former addresses.</summary>
+    public SiteAddresses GetAddresses() => addresses ??= new(addressRecord, this);
+
     /// <summary>Whether readers can sign in.</summary>
     public bool HasAccounts() => Accounts || Tiers.Count > 0;
 
@@ -240,9 +262,9 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>The absolute address of a path below the site.</summary>
     public string AddressOf(string path) => Address.TrimEnd('/') + path;
 
-    /// <summary>Whether an absolute URL has the host of the site or of one of its mirrors.</summary>
+    /// <summary>Whether an absolute URL has a present or former host of the site, or that of a mirror.</summary>
     public bool IsOwnUrl(string url) =>
-        url.StartsWith(AddressOf("/"), StringComparison.Ordinal)
+        GetAddresses().Links.Update(url).StartsWith(AddressOf("/"), StringComparison.Ordinal)
         || MirrorsByHost().Values.Any(mirror => url.StartsWith(mirror.AbsoluteUri, StringComparison.Ordinal));
 
     /// <summary>The absolute address of a path of the newsroom or the operators' pages.</summary>

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site.Addresses;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -26,6 +27,7 @@ public static class SiteRegistration
                         .Find<StoredSettings>(SiteRecordKinds.Settings, StoredSettings.Key)
                         ?.ApplyTo(site, fixedSettings)
             );
+        builder.Services.AddAddresses();
         builder.Services.AddTaxonomy();
         return builder;
     }

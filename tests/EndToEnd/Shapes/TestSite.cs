@@ -92,6 +92,8 @@ public abstract partial class TestSite : IAsyncLifetime
         new()
         {
             ["Site__Address"] = Address.ToString(),
+            // Each site has its own port, so every restored one would count as a copy.
+            ["Site__MovedTo"] = Address.ToString(),
             ["Site__Mirrors__0"] = Mirror.ToString(),
             ["Site__Mirrors__1"] = "https://" + UnreachableMirror,
             ["Telemetry__BackupFolder"] = folder,

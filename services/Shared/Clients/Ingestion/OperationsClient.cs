@@ -12,6 +12,10 @@ public sealed class OperationsClient(IngestionClient api)
     public async Task<bool?> HasKeyAsync(string id) =>
         (await api.GetAsync<KeyName[]>($"/api/keys")).Value?.Any(key => (key.CallerId ?? key.Id) == id);
 
+    /// <summary>Answers that the site has <c>moved</c>, or is a <c>copy</c>.</summary>
+    public Task<Result<AddressReport>> AnswerAddressAsync(string answer) =>
+        api.PostAsync<AddressReport>($"/api/site/address/{answer}", null);
+
     public Task<Result<SiteStatus>> ReadStatusAsync() => api.GetAsync<SiteStatus>($"/api/status");
 
     /// <summary>Null if the API does not answer.</summary>

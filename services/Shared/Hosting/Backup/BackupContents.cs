@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Hosting.Backup;
 
 /// <summary>The answer to the question what a site can back up.</summary>
@@ -6,6 +8,9 @@ namespace Broadsheet.Hosting.Backup;
 /// <param name="Removable">The parts whose records a restore can remove.</param>
 public sealed record BackupContents(bool Empty, IReadOnlyList<string> Parts, IReadOnlyList<string>? Removable = null)
 {
+    /// <summary>Whether the site is the real one. A copy must not write into the original's backups.</summary>
+    public AddressReport? Address { get; init; }
+
     /// <summary>
     /// Whether processes of several releases run. An earlier one may not note its writes for backups.
     /// </summary>

@@ -9,6 +9,7 @@ namespace Broadsheet.Hosting.Messaging;
 /// first poll reads all records.
 /// </summary>
 internal sealed partial class SiteRecordReplica(
+    SiteRecords records,
     SiteRecordUpdater updater,
     IHttpClientFactory clients,
     BusConnectionMonitor bus,
@@ -30,6 +31,7 @@ internal sealed partial class SiteRecordReplica(
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
+        records.IsLoading = true;
         try
         {
             using var timeout = new CancellationTokenSource(LoadTimeout, clock);
@@ -53,6 +55,8 @@ internal sealed partial class SiteRecordReplica(
     {
         await updater.ApplyAsync(state.Records, isAnnounced: false, cancellation);
         (from, hasMore) = (state.Next, state.HasMore);
+        if (!hasMore)
+            records.IsLoading = false;
     }
 
     private static partial class Log

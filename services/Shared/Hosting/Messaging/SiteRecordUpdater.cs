@@ -48,6 +48,7 @@ public sealed partial class SiteRecordUpdater(
         foreach (var record in records.Apply(await copy.LoadAsync(cancellation)))
             untold.Enqueue(record);
         isLoaded = true;
+        records.IsLoading = false;
     }
 
     private static bool IsInMemory(SiteRecord record) => SiteRecords.KindsInMemory.Contains(record.Kind);

@@ -13,10 +13,14 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
     private readonly Lock gate = new();
     private readonly ConcurrentDictionary<string, KindState> kinds = new(StringComparer.Ordinal);
     private long revision;
+    private volatile Func<SiteRecord, SiteRecord> rewrite = record => record;
 
     /// <summary>The kinds that every process keeps in memory.</summary>
     public static IReadOnlyList<string> KindsInMemory { get; } =
     [.. ModuleManifest.BuiltIn.SelectMany(module => module.RecordKinds)];
+
+    /// <summary>Whether the process has yet to read the records, so that a missing one may exist.</summary>
+    public bool IsLoading { get; internal set; }
 
     /// <summary>Grows with every change of a record in memory.</summary>
     public long Revision => Volatile.Read(ref revision);
@@ -34,7 +38,29 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
 
     /// <summary>Reads a record that is not kept in memory from the service's copy.</summary>
     public async Task<T?> FindStoredAsync<T>(string kind, string key, CancellationToken cancellation)
-        where T : class => copy is null ? null : (await copy.FindAsync(kind, key, cancellation))?.Read<T>();
+        where T : class
+    {
+        var stored = copy is null ? null : await copy.FindAsync(kind, key, cancellation);
+        return stored is null ? null : rewrite(stored).Read<T>();
+    }
+
+    /// <summary>Shows all records through a function from now on. The stored ones stay as they are.</summary>
+    public void Rewrite(Func<SiteRecord, SiteRecord> function)
+    {
+        lock (gate)
+        {
+            rewrite = function;
+            foreach (var (kind, state) in kinds.ToArray())
+            {
+                var entries = state.Entries.ToImmutableDictionary(
+                    entry => entry.Key,
+                    entry => new Entry(entry.Value.Record, function)
+                );
+                kinds[kind] = new(entries, revision + 1);
+            }
+            Volatile.Write(ref revision, revision + 1);
+        }
+    }
 
     /// <summary>Takes the records that are newer than the known ones, and returns them.</summary>
     public IReadOnlyList<SiteRecord> Apply(IEnumerable<SiteRecord> records)
@@ -47,7 +73,7 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
                 var entries = kinds.GetValueOrDefault(record.Kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
                 if (entries.GetValueOrDefault(record.Key)?.Record.Stamp >= record.Stamp)
                     continue;
-                kinds[record.Kind] = new(entries.SetItem(record.Key, new(record)), revision + 1);
+                kinds[record.Kind] = new(entries.SetItem(record.Key, new(record, rewrite)), revision + 1);
                 Volatile.Write(ref revision, revision + 1);
                 changed.Add(record);
             }
@@ -55,14 +81,14 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
         return changed;
     }
 
-    private sealed class Entry(SiteRecord record)
+    private sealed class Entry(SiteRecord record, Func<SiteRecord, SiteRecord> rewrite)
     {
         private object? value;
 
         public SiteRecord Record => record;
 
         public T? Read<T>()
-            where T : class => value as T ?? (T?)(value = record.Read<T>());
+            where T : class => value as T ?? (T?)(value = rewrite(record).Read<T>());
     }
 
     private sealed class KindState(ImmutableDictionary<string, Entry> entries, long revision)

@@ -1,0 +1,63 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Jobs;
+using Broadsheet.Site.Addresses;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Broadsheet.Publication.Addresses;
+
+/// <summary>Endpoints that tell and decide whether the site has moved or is a copy.</summary>
+internal static class AddressApi
+{
+    public static void AddAddressKeeper(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddJob<AddressKeeper>();
+        builder.AddWarning("address", services =>
+            services.GetAddresses().Report.Role == SiteRole.Undecided
+                ? "The site's data comes from another address, so everything that it would send is on hold."
+                : null
+        );
+    }
+
+    public static void MapAddress(this RouteGroupBuilder api)
+    {
+        api.MapGet("/site/address", (HttpRequest request) =>
+                TypedResults.Ok(request.HttpContext.RequestServices.GetAddresses().Report)
+            )
+            .WithSummary("Tell whether this is the real site or a copy, and list its former addresses");
+        api.MapPost("/site/address/moved", async (AddressKeeper keeper, CancellationToken cancellation) =>
+                Respond(await keeper.ConfirmMoveAsync(cancellation))
+            )
+            .WithSummary("Confirm that the site has moved to its present address, and send what has waited")
+            .ProducesProblem(409)
+            .Audit("address.moved");
+        api.MapPost("/site/address/copy", async (AddressKeeper keeper, CancellationToken cancellation) =>
+                TypedResults.Ok(await keeper.ConfirmCopyAsync(cancellation))
+            )
+            .WithSummary("Declare the site a copy, which sends nothing")
+            .Audit("address.copy");
+
+        // The first and the last step of a restore.
+        api.MapPost("/site/address/restore", RestoreAsync).ExcludeFromDescription();
+        api.MapPost("/site/address/check", async (AddressKeeper keeper, CancellationToken cancellation) =>
+                Respond(await keeper.CheckAsync(cancellation))
+            )
+            .ExcludeFromDescription();
+    }
+
+    private static async Task<IResult> RestoreAsync(HttpRequest request, AddressKeeper keeper)
+    {
+        var record = await RequestBody.ReadJsonAsync<AddressRecord>(request);
+        if (!record.Ok)
+            return record.Problem.ToHttpResult();
+        var urls = record.Value.Known?.Append(record.Value.Address);
+        if (urls?.All(url => Uri.TryCreate(url, UriKind.Absolute, out _)) != true)
+            return new Problem("address, known: give absolute URLs.").ToHttpResult();
+        await keeper.RestoreAsync(record.Value, request.HttpContext.RequestAborted);
+        return Results.NoContent();
+    }
+
+    private static Results<Ok<AddressReport>, ProblemHttpResult> Respond(Result<AddressReport> result) =>
+        result.Ok ? TypedResults.Ok(result.Value) : result.Problem.ToHttpResult();
+}

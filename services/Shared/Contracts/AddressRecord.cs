@@ -1,0 +1,21 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>The addresses that a site's data remembers. It travels with every backup and copy of that data.</summary>
+/// <param name="Address">The address of the real site, which alone may change the outside world.</param>
+public sealed record AddressRecord(string Address) : ExtensibleRecord
+{
+    /// <summary>The key of the only record of its kind.</summary>
+    public const string Key = "site";
+
+    /// <summary>Every address under which the data has run. Stored links may begin with any of them.</summary>
+    public IReadOnlyList<string> Known { get; init; } = [];
+
+    /// <summary>The first public address, with which the ids in feeds begin; null until there is one.</summary>
+    public string? IdBase { get; init; }
+
+    /// <summary>The address at which somebody has answered that the site is a copy.</summary>
+    public string? CopyAt { get; init; }
+
+    /// <summary>The address from which somebody has answered that the site has moved.</summary>
+    public string? MovedFrom { get; init; }
+}

@@ -1,0 +1,77 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Site.Addresses;
+
+/// <summary>Decides, as pure functions, whether data is at its own address, and what it remembers.</summary>
+public static class AddressRules
+{
+    /// <summary>The role of a site. Data that remembers no address belongs to the first one that it sees.</summary>
+    public static SiteRole GetRole(AddressRecord? record, SiteOptions site)
+    {
+        if (site.IsCopy)
+            return SiteRole.Copy;
+        if (record is null)
+            return SiteRole.Original;
+
+        var isAtHome = IsSameSite(record.Address, site.Address);
+        if (!isAtHome && IsSameSite(site.MovedTo, site.Address))
+            return SiteRole.Original;
+        if (IsSameSite(record.CopyAt, site.Address))
+            return SiteRole.Copy;
+        return isAtHome ? SiteRole.Original : SiteRole.Undecided;
+    }
+
+    /// <summary>The record after a start with these settings; the same object if it has nothing to learn.</summary>
+    public static AddressRecord Visit(AddressRecord? record, SiteOptions site)
+    {
+        var address = ToOrigin(site.Address);
+        var declared = site.FormerAddresses.Where(url => !string.IsNullOrWhiteSpace(url)).Select(ToOrigin).ToList();
+        var next = record ?? new(address);
+        var unknown = declared.Append(address).Except(next.Known).ToList();
+        if (unknown.Count > 0)
+            next = next with { Known = [.. next.Known, .. unknown] };
+        if (GetRole(next, site) == SiteRole.Original)
+            next = Move(next, site);
+        return next == record ? record : next;
+    }
+
+    /// <summary>The record of a site whose configured address is the real one from now on.</summary>
+    public static AddressRecord Move(AddressRecord record, SiteOptions site)
+    {
+        var address = ToOrigin(site.Address);
+        var first = site
+            .FormerAddresses.Append(address)
+            .FirstOrDefault(url => !string.IsNullOrWhiteSpace(url) && !IsLocal(url));
+        return record with { Address = address, CopyAt = null, IdBase = record.IdBase ?? first?.TrimEnd('/') };
+    }
+
+    /// <summary>The record after a restore. An answer also holds for later backups of the same site.</summary>
+    public static AddressRecord Restore(AddressRecord? own, AddressRecord restored)
+    {
+        if (own is null)
+            return restored;
+        if (own.MovedFrom == restored.Address)
+            return own;
+        return restored with { Known = [.. restored.Known.Union(own.Known)], CopyAt = own.CopyAt };
+    }
+
+    /// <summary>Whether it is the address of a site that was never given one. No reader can have it.</summary>
+    public static bool IsLocal(string address) => new Uri(address).Host == "localhost";
+
+    /// <summary>Whether a text is the URL of a site, without a path.</summary>
+    internal static bool IsOrigin(string? text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", PathAndQuery: "/" };
+
+    internal static string ToOrigin(string address) => address.TrimEnd('/');
+
+    // Another port of the same host is a common place for a copy, but HTTPS needs another port too.
+    private static bool IsSameSite(string? earlier, string present)
+    {
+        if (!Uri.TryCreate(earlier, UriKind.Absolute, out var before))
+            return false;
+        var now = new Uri(present);
+        var hasGainedHttps = before.Scheme == Uri.UriSchemeHttp && now.Scheme == Uri.UriSchemeHttps;
+        var hasSamePort = before.Port == now.Port || (before.IsDefaultPort && now.IsDefaultPort);
+        return SiteOptions.HostOf(before) == SiteOptions.HostOf(now) && (hasSamePort || hasGainedHttps);
+    }
+}

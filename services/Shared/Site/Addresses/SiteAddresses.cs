@@ -1,0 +1,35 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Site.Addresses;
+
+/// <summary>The site's role and former addresses, from its settings and what its data remembers.</summary>
+public sealed class SiteAddresses
+{
+    private readonly string idBase;
+
+    public SiteAddresses(AddressRecord? stored, SiteOptions site)
+    {
+        var record = AddressRules.Visit(stored, site);
+        var address = AddressRules.ToOrigin(site.Address);
+        List<string> former = [.. record.Known.Except([address])];
+        Report = new(AddressRules.GetRole(record, site), address, record.Address, former);
+        PublicFormer = [.. former.Where(url => !AddressRules.IsLocal(url)).Select(url => new Uri(url))];
+        Links = new(address, former);
+        idBase = record.IdBase ?? address;
+    }
+
+    public AddressReport Report { get; }
+
+    public bool IsOriginal => Report.Role == SiteRole.Original;
+
+    /// <summary>Whether the data comes from a trial on <c>localhost</c>.</summary>
+    public bool IsFromTrial => AddressRules.IsLocal(Report.OriginalAddress);
+
+    /// <summary>The former addresses that readers and other services may have.</summary>
+    public IReadOnlyList<Uri> PublicFormer { get; }
+
+    public OwnLinks Links { get; }
+
+    /// <summary>The id of a path in feeds. It outlasts a move, so that no feed reader shows an item twice.</summary>
+    public string GetId(string path) => idBase + path;
+}

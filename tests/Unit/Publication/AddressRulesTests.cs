@@ -1,0 +1,93 @@
+using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
+using Xunit;
+
+namespace Broadsheet.Tests.Unit.Publication;
+
+public sealed class AddressRulesTests
+{
+    private const string Real = "https://news.example";
+    private const string Other = "https://other.example";
+
+    [Theory]
+    [InlineData(Real, "https://NEWS.example:443/", SiteRole.Original)]
+    [InlineData("http://news.example:8080", Real, SiteRole.Original)]
+    [InlineData("https://bücher.example", "https://xn--bcher-kva.example", SiteRole.Original)]
+    [InlineData(Real, "https://staging.news.example", SiteRole.Undecided)]
+    [InlineData(Real, "https://news.example:8443", SiteRole.Undecided)]
+    [InlineData(Real, "http://news.example:8081", SiteRole.Undecided)]
+    [InlineData(Real, "", SiteRole.Undecided)]
+    public void Only_another_host_or_port_raises_the_question(string before, string now, SiteRole role) =>
+        Assert.Equal(role, AddressRules.GetRole(Start(before), new() { Address = now }));
+
+    [Fact]
+    public void Settings_answer_in_advance_but_a_copied_answer_does_not_count()
+    {
+        Assert.Equal(SiteRole.Copy, AddressRules.GetRole(null, new() { IsCopy = true }));
+        Assert.Equal(SiteRole.Copy, AddressRules.GetRole(Start(Real), new() { Address = Real, IsCopy = true }));
+        Assert.Equal(SiteRole.Original, AddressRules.GetRole(Start(Real), new() { Address = Other, MovedTo = Other }));
+        Assert.Equal(SiteRole.Undecided, AddressRules.GetRole(Start(Real), new() { Address = Other, MovedTo = Real }));
+    }
+
+    [Fact]
+    public void A_later_backup_raises_the_question_again_unless_somebody_has_answered_it()
+    {
+        var site = new SiteOptions { Address = Other };
+        var moved = AddressRules.Move(Start(Real), site);
+
+        Assert.Equal(SiteRole.Undecided, Restore(moved));
+        Assert.Equal(SiteRole.Original, Restore(moved with { MovedFrom = Real }));
+
+        SiteRole Restore(AddressRecord own) => AddressRules.GetRole(AddressRules.Restore(own, Start(Real)), site);
+    }
+
+    [Theory]
+    [InlineData("http://localhost:8080", Other)]
+    [InlineData(Real, Real)]
+    public void Ids_begin_with_the_first_public_address(string first, string start) =>
+        Assert.Equal(
+            start + "/a",
+            new SiteAddresses(Start(first), new() { Address = Other, MovedTo = Other }).GetId("/a")
+        );
+
+    [Fact]
+    public void A_setting_names_the_address_that_earlier_data_does_not_remember()
+    {
+        var addresses = new SiteAddresses(null, new() { Address = Other, FormerAddresses = { Real + "/" } });
+
+        Assert.Equal(Real + "/a", addresses.GetId("/a"));
+        Assert.Equal(Other + "/a", addresses.Links.Update(Real + "/a"));
+    }
+
+    [Theory]
+    [InlineData("URL", true)]
+    [InlineData("<a href=\"URL?p=1\">URL</a>", true)]
+    [InlineData("""{"body":"<img src=\"URL/a\">","css":"url('URL/b')"}""", true)]
+    [InlineData("URL.org/a", false)]
+    [InlineData("URL:8443/a", false)]
+    [InlineData("URL@elsewhere.example/", false)]
+    [InlineData("https://archive.example/2020/URL/a?from=URL/", false)]
+    [InlineData("<p>URL/ was our address, not URL/a.</p>", false)]
+    public void Only_links_to_a_former_address_follow_the_site(string text, bool follows) =>
+        Assert.Equal(
+            text.Replace("URL", follows ? Other : Real),
+            new OwnLinks(Other, [Real]).Update(text.Replace("URL", Real))
+        );
+
+    [Theory]
+    [InlineData(Other, Other)]
+    [InlineData("http://localhost:8080", Real)]
+    public void A_link_in_the_settings_follows_the_site_only_to_HTTPS(string address, string expected)
+    {
+        var settings = new SiteRecord
+        {
+            Kind = SiteRecordKinds.Settings,
+            Key = "site",
+            Json = $"[\"{Real}/a\"]",
+        };
+        Assert.Equal($"[\"{expected}/a\"]", new OwnLinks(address, [Real]).Update(settings).Json);
+    }
+
+    private static AddressRecord Start(string address) => AddressRules.Visit(null, new() { Address = address });
+}
