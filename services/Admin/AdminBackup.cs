@@ -6,6 +6,8 @@ using Broadsheet.Api;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Senders;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Admin;
@@ -24,6 +26,14 @@ internal static class AdminBackup
         );
         if (!string.IsNullOrWhiteSpace(builder.Configuration["Backup:Target"]))
             builder.Services.AddJob<BackupScheduler>();
+        // Packages back up by default, so a trial on localhost has a target too.
+        if (!string.IsNullOrWhiteSpace(builder.Configuration["Backup:Target"]))
+            builder.Services.AddSingleton(
+                new Sender("backups", "backups")
+                {
+                    HasRecipients = (services, _) => Task.FromResult(!services.GetAddresses().IsFromTrial),
+                }
+            );
     }
 
     public static void AddAdminBackup(this IServiceCollection services)

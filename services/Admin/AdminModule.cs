@@ -16,6 +16,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Stores.Documents;
 using MassTransit;
 
@@ -46,6 +47,14 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         builder.Services.AddSingleton<KillReportReader>().AddSingleton<KilledArticleEraser>();
         builder.Services.AddSingleton<PictureRemovals>().AddSingleton<PictureKiller>();
         builder.Services.AddDocuments(Manifest.Service, UnfinishedRemoval.Schema);
+        // The gateway sends the purges, but only their queue remembers that the site has a CDN.
+        builder.Services.AddSingleton(
+            new Sender("cdn")
+            {
+                HasRecipients = async (services, cancellation) =>
+                    await services.GetRequiredService<IPurgeStore>().FindLeaseAsync(cancellation) is not null,
+            }
+        );
         builder.Services.AddJob<UnfinishedRemovals>();
         builder.AddWarning("removals", services => services.GetRequiredService<UnfinishedRemovals>().Warning);
         builder.Services.AddSingleton<ErasureCleanup>().AddSingleton<SamplePublication>().AddSingleton<SampleRemover>();

@@ -67,6 +67,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.AddValidatedOptions<StripeOptions>("Stripe");
         AddPayments(builder.Services);
         builder.Services.AddComments();
+        builder.Services.AddSenders();
         builder.AddOutsideChecks();
     }
 

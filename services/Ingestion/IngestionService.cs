@@ -59,6 +59,7 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
         builder.AddSharding(Manifest.Service, "receipts");
         AddStores(builder);
         builder.AddFetching();
+        builder.Services.AddSourceSenders();
         builder.AddNewsroomClient();
         builder.AddIntake();
         builder.AddImports();

@@ -20,7 +20,7 @@ internal sealed partial class FeedClient(RenderingServiceClient rendering, IOpti
     /// paths would reach other services.
     /// </summary>
     public string? FindPath(string? topic) =>
-        Uri.TryCreate(topic, UriKind.Absolute, out var address)
+        Uri.TryCreate(site.Value.GetAddresses().Links.Update(topic), UriKind.Absolute, out var address)
         && WebAddress.IsSameOrigin(address, new Uri(site.Value.Address))
         && address is { Query: "", Fragment: "", UserInfo: "" }
         && FeedPath().IsMatch(address.AbsolutePath)

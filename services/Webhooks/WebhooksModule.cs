@@ -5,6 +5,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Stores.Documents;
 using MassTransit;
 
@@ -30,6 +31,13 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
         builder.Services.AddJob<WebhookCatchUp>();
         builder.AddMeasurement("webhooks", (services, cancellation) =>
             services.GetRequiredService<WebhookService>().RecordBacklogAsync(cancellation)
+        );
+        builder.Services.AddSingleton(
+            new Sender("webhooks", "deliveries", "slow-deliveries")
+            {
+                HasRecipients = (services, cancellation) =>
+                    services.GetRequiredService<SubscriberStore>().Subscribers.AnyAsync(cancellation),
+            }
         );
         foreach (var isSlow in new[] { false, true })
             builder.Services.AddJob<DeliveryWorker>(

@@ -6,6 +6,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Admin.Backup;
 
@@ -43,6 +45,7 @@ internal static class BackupApi
         ModuleCatalog modules,
         ModuleClient client,
         ProcessRegistry processes,
+        IOptions<SiteOptions> site,
         CancellationToken cancellation
     )
     {
@@ -60,6 +63,7 @@ internal static class BackupApi
                 ListNames(contents => contents.Removable)
             )
             {
+                Address = site.Value.GetAddresses().Report,
                 Permanent = ListNames(contents => contents.Permanent),
                 HasMixedReleases = processes.List().Any(process => process.Version != ProductVersion.Current),
             }

@@ -33,6 +33,8 @@ internal static class OpsFrame
         var (page, site, headers) = (request.Page, request.Site.Name, request.Context.Response.Headers);
         headers[PageHeaderNames.InlineStyles] = StyleHash;
         headers["X-Robots-Tag"] = "noindex";
+        var addresses = request.Site.GetAddresses();
+        var hold = addresses.IsOriginal || page.FormToken is null ? null : addresses.Report.Describe();
         var links = Areas.Select(area =>
             SafeHtml.Format(
                 $"""
@@ -61,6 +63,7 @@ internal static class OpsFrame
             {SafeHtml.If(page.FormToken is not null, () => page.Action("sign-out", "signOut"))}
             </header>
             <main id="main" class="ops">
+            {OpsPage.Notice(hold, bad: true)}
             {content}
             </main>
             </body>

@@ -53,6 +53,7 @@ internal sealed class SiteStatusReader(
             Version = GetVersion(),
             Time = time.GetUtcNow(),
             Address = site.Value.Address,
+            Role = site.Value.GetAddresses().Report.Role,
             Bus = broker is { Length: > 0 } ? "rabbitmq" : "memory",
             BusConnected = bus.IsConnected,
             Database = database is null ? "sqlite" : "mongodb",

@@ -50,6 +50,7 @@ internal sealed class MailPreviews(
         using var limit = new CancellationTokenSource(TestLimit);
         var test = new OutgoingMail(address, "[Test] " + message.Value.Subject, message.Value.Text)
         {
+            IsForStaff = true,
             Html = message.Value.Html,
             Identity = site.Value.GetMailIdentity(site.Value.GetEditionLanguage(newsletter.Language), newsletter.Id),
         };

@@ -2,6 +2,7 @@ using System.Net;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Outside;
+using Broadsheet.Hosting.Senders;
 using Microsoft.Extensions.Options;
 using Stripe;
 using Stripe.Checkout;
@@ -13,7 +14,8 @@ internal sealed partial class StripeApi(
     IOptions<StripeOptions> options,
     TimeProvider time,
     ILogger<StripeApi> logger,
-    [FromKeyedServices(OutsideChecks.Stripe)] OutsideMonitor? monitor = null
+    [FromKeyedServices(OutsideChecks.Stripe)] OutsideMonitor? monitor = null,
+    SendingHold? hold = null
 ) : IDisposable
 {
     public const int PageSize = 100;
@@ -22,7 +24,14 @@ internal sealed partial class StripeApi(
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(20);
 
     private readonly HttpClient http = new(
-        new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) }
+        new HoldHandler(hold)
+        {
+            InnerHandler = new SocketsHttpHandler
+            {
+                AllowAutoRedirect = false,
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            },
+        }
     )
     {
         Timeout = TimeSpan.FromSeconds(15),
@@ -57,6 +66,10 @@ internal sealed partial class StripeApi(
             if (result.Ok)
                 monitor?.ReportSuccess();
             return result;
+        }
+        catch (HoldException held)
+        {
+            return new Problem(held.Message, StatusCodes.Status409Conflict);
         }
         catch (Exception exception)
             when (exception is StripeException or HttpRequestException or OperationCanceledException

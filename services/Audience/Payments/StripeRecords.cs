@@ -24,13 +24,13 @@ internal static class StripeRecords
     }
 
     public static bool IsOwn(IHasMetadata record, SiteOptions site) =>
-        record.Metadata?.GetValueOrDefault(SiteKey) == new Uri(site.Address).IdnHost;
+        ListHosts(site).Contains(record.Metadata?.GetValueOrDefault(SiteKey));
 
     public static bool IsMembership(IHasMetadata record) => record.Metadata?.ContainsKey(TierKey) == true;
 
     /// <summary>The id of a tier's product. It names the tier, so no record of it can get lost.</summary>
     public static string GetProductId(SiteOptions site, string tier) =>
-        $"{ProductPrefix}_{Secrets.Hash(new Uri(site.Address).IdnHost)[..8]}_{tier}";
+        GetProductId(new Uri(site.Address).IdnHost, tier);
 
     // The host is not compared, so that a member's subscriptions outlast a change of the site's domain.
     public static string? FindTier(string? productId, SiteOptions site)
@@ -43,7 +43,9 @@ internal static class StripeRecords
     /// <summary>Whether a subscription is to this site, and not to another one with the same Stripe account.</summary>
     public static bool IsForSite(Subscription subscription, SiteOptions site)
     {
-        var products = site.Tiers.SelectMany(tier => tier.StripeProducts.Append(GetProductId(site, tier.Id)));
+        var products = site.Tiers.SelectMany(tier =>
+            tier.StripeProducts.Concat(ListHosts(site).Select(host => GetProductId(host, tier.Id)))
+        );
         return IsOwn(subscription, site)
             || subscription.Items.Data.Exists(item => products.Contains(item.Price.ProductId));
     }
@@ -141,6 +143,12 @@ internal static class StripeRecords
         var kept = isDisputed ? 0 : payment.AmountReceived - charge.AmountRefunded;
         return new(payment.Id, new(kept, payment.Currency.ToUpperInvariant()), ToTime(payment.Created));
     }
+
+    private static string GetProductId(string host, string tier) => $"{ProductPrefix}_{Secrets.Hash(host)[..8]}_{tier}";
+
+    // Objects at Stripe name the host that the site had when it made them.
+    private static IEnumerable<string> ListHosts(SiteOptions site) =>
+        site.GetAddresses().PublicFormer.Append(new(site.Address)).Select(url => url.IdnHost);
 
     private static bool HasFailed(Invoice invoice) => invoice.Status is "void" or "uncollectible";
 

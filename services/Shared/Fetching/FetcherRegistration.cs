@@ -1,4 +1,5 @@
 using System.Net;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,6 +44,7 @@ public static class FetcherRegistration
                     );
                 }
             )
+            .AddHttpMessageHandler(services => new HoldHandler(services.GetService<SendingHold>()))
             .ConfigurePrimaryHttpMessageHandler(services =>
             {
                 var connector = services.GetRequiredService<SsrfGuardedConnector>();

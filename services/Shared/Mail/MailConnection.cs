@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
+using Broadsheet.Hosting.Senders;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
@@ -30,6 +31,9 @@ public sealed class MailConnection : IAsyncDisposable
     /// <summary>Sends a message. Failures and a cancellation are results, which say whether it may have left.</summary>
     public async Task<MailResult> SendAsync(OutgoingMail mail, CancellationToken cancellation)
     {
+        if (mailer.IsOnHold && !mail.IsForStaff)
+            return new(MailOutcome.Unreachable, SendingHold.Reason);
+
         using var message = mailer.Compose(mail, isBulk);
         if (message is null)
             return new(MailOutcome.BadAddress, "This is no e-mail address.") { MayConcernRecipient = true };

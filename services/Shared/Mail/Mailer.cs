@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Outside;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Site;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +18,8 @@ public sealed class Mailer(
     IOptions<SiteOptions> site,
     MailFolder folder,
     TimeProvider time,
-    [FromKeyedServices(MailRegistration.RelayName)] OutsideMonitor? monitor = null
+    [FromKeyedServices(MailRegistration.RelayName)] OutsideMonitor? monitor = null,
+    SendingHold? hold = null
 )
 {
     // A relay defers one recipient for a fault of that address, and all of them when a quota is used up.
@@ -30,6 +32,8 @@ public sealed class Mailer(
 
     /// <summary>Whether newsletters have a relay of their own.</summary>
     public bool HasBulkRelay => bulkRelay is not null;
+
+    internal bool IsOnHold => relay is not null && hold is { IsOn: true };
 
     internal bool ChecksRevocation => options.Value.CheckRevocation;
 

@@ -8,6 +8,9 @@ namespace Broadsheet.Mail;
 /// <param name="Text">The plain text part.</param>
 public sealed record OutgoingMail(string To, string Subject, string Text)
 {
+    /// <summary>Whether it goes to the staff, who must be able to sign in to a copy of the site too.</summary>
+    public bool IsForStaff { get; init; }
+
     /// <summary>The HTML part; null for none.</summary>
     public string? Html { get; init; }
 

@@ -16,6 +16,9 @@ public sealed class S3Bucket(S3Settings settings, TimeSpan answerLimit, int slow
     // Never disposed: the SDK shares its connections between all clients of the process.
     private readonly AmazonS3Client client = S3Connection.Open(settings);
 
+    /// <summary>Returns the reason why nothing may be deleted just now, or null.</summary>
+    public Func<string?>? FindDeletionBan { get; init; }
+
     /// <summary>The place as <c>s3://bucket/prefix/</c>.</summary>
     public string Location => settings.Location;
 
@@ -64,9 +67,16 @@ public sealed class S3Bucket(S3Settings settings, TimeSpan answerLimit, int slow
     /// Deletes an object if it exists. One at a time, because the request for many needs a checksum on which servers
     /// disagree.
     /// </summary>
-    public Task DeleteAsync(string name, CancellationToken cancellation) =>
+    public Task DeleteAsync(string name, CancellationToken cancellation)
+    {
+        if (FindDeletionBan?.Invoke() is { } reason)
+            throw new S3Exception(reason);
         // Google Cloud Storage reports a missing object here, unlike Amazon.
-        TrySendAsync(limit => client.DeleteObjectAsync(settings.Bucket, settings.Prefix + name, limit), cancellation);
+        return TrySendAsync(
+            limit => client.DeleteObjectAsync(settings.Bucket, settings.Prefix + name, limit),
+            cancellation
+        );
+    }
 
     /// <summary>
     /// Whether an object exists, which must not be empty. It reads one byte: a listing costs over ten times as much,

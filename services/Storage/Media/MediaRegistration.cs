@@ -2,8 +2,10 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Outside;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.S3;
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
@@ -30,7 +32,7 @@ internal static class MediaRegistration
         var settings = ReadSettings(builder.Configuration);
         if (settings is not null)
         {
-            services.AddSingleton(_ => new S3Bucket(settings, AnswerLimit, SlowestBytesPerSecond));
+            AddBucket(services, settings);
             services.AddSingleton<MediaMover>();
         }
         services.AddSingleton(provider => Open(provider, S3Medium.Schema));
@@ -76,6 +78,22 @@ internal static class MediaRegistration
         );
         services.AddJob<RenditionExpiry>(new("rendition-expiry", minute) { FirstPause = minute }, (expiry, stopping) =>
             expiry.SweepAsync(stopping)
+        );
+    }
+
+    // A copy of the site may have the original's bucket. New files harm nobody there, but deletions would.
+    private static void AddBucket(IServiceCollection services, S3Settings settings)
+    {
+        const string Ban = "Nothing is deleted from the bucket, which the original site may use. " + SendingHold.Reason;
+        services.AddSingleton(provider => new S3Bucket(settings, AnswerLimit, SlowestBytesPerSecond)
+        {
+            FindDeletionBan = () => provider.GetRequiredService<SendingHold>().IsOn ? Ban : null,
+        });
+        services.AddSingleton(
+            new Sender("bucket", "rendition-expiry", "original-expiry", "upload-expiry", "recording-metadata")
+            {
+                HasRecipients = (provider, _) => Task.FromResult(!provider.GetAddresses().IsFromTrial),
+            }
         );
     }
 

@@ -42,7 +42,10 @@ internal sealed class StaffMailComposer(IOptions<SiteOptions> site)
             address,
             Format(language, kind + ".subject", site.Value.Name, actor),
             Format(language, kind + ".text", site.Value.Name, actor, url) + "\n"
-        );
+        )
+        {
+            IsForStaff = true,
+        };
 
     private string Format(string? chosen, string key, params object?[] values)
     {
