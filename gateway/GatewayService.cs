@@ -17,6 +17,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Outside;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Site;
 using Broadsheet.Site.Sponsors;
 using MassTransit;
@@ -50,6 +51,7 @@ public static class GatewayService
         AddCdn(builder);
         AddLiveUpdates(builder.Services);
         builder.Services.AddSingleton<SiteHosts>();
+        builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<SiteHosts>());
         builder.Services.AddSingleton<OwnRequests>().AddSingleton<NewsroomHost>();
         builder.AddStateReplica<MirrorReplica>("ingestion");
         builder.AddApiRoutes();
@@ -189,7 +191,7 @@ public static class GatewayService
                 }
             );
         }
-        builder.Services.AddJob<CdnPurger>();
+        builder.Services.AddSingleton(new Sender("cdn", "cdn-purges")).AddJob<CdnPurger>();
     }
 
     private static void AddLiveUpdates(IServiceCollection services)

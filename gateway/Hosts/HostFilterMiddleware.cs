@@ -29,6 +29,8 @@ internal sealed partial class HostFilterMiddleware(
                 if (hasWarned == 0 && Interlocked.Exchange(ref hasWarned, 1) == 0)
                     Log.AnyHost(logger, host);
                 return next(context);
+            case HostKind.Former:
+                return FormerHost.TryRedirect(context, site.Value) ? Task.CompletedTask : next(context);
             case HostKind.PendingMirror:
                 return GatewayResponses.WriteUnavailablePageAsync(context, site.Value);
             default:

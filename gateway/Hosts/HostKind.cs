@@ -15,6 +15,9 @@ internal enum HostKind
     /// <summary>An enabled mirror.</summary>
     Mirror,
 
+    /// <summary>A name that the site had before it moved.</summary>
+    Former,
+
     /// <summary>Accepted because no main address is configured.</summary>
     Any,
 

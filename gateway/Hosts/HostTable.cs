@@ -40,7 +40,20 @@ internal sealed class HostTable
             );
         var address = new Uri(site.Address);
         var (name, main) = (SiteOptions.HostOf(address), new SiteHost(HostKind.Main, SecureAddressOf(address)));
-        names = mirrors.Prepend(KeyValuePair.Create(name, main)).ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
+        // The latest address of each host, unless that host has another role now.
+        var former = site.GetAddresses()
+            .PublicFormer.Reverse()
+            .Where(_ => addressIsSet)
+            .Select(url =>
+                KeyValuePair.Create(
+                    SiteOptions.HostOf(url),
+                    new SiteHost(HostKind.Former, SecureAddressOf(url) ?? main.SecureAddress)
+                )
+            );
+        names = mirrors
+            .Prepend(KeyValuePair.Create(name, main))
+            .UnionBy(former, host => host.Key)
+            .ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
         lookup = names.GetAlternateLookup<ReadOnlySpan<char>>();
         loopback = IsLoopback(name) ? main : default;
         otherHosts = new(addressIsSet ? HostKind.Unknown : HostKind.Any);

@@ -30,7 +30,7 @@ internal sealed class NewsroomHost(SiteHosts hosts, OwnRequests own, IOptions<Si
     private bool IsNewsroom(HttpContext context) =>
         hosts.Table.GetKind(context.Request.Headers.Host.ToString()) == HostKind.Newsroom
         && hosts.Table.GetKind(context.Request.Headers[ForwardedHeadersDefaults.XOriginalHostHeaderName].ToString())
-            is not (HostKind.Main or HostKind.Mirror);
+            is not (HostKind.Main or HostKind.Mirror or HostKind.Former);
 
     private static Task Redirect(HttpContext context, string origin)
     {

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -7,9 +8,9 @@ namespace Broadsheet.Gateway.Hosts;
 /// <summary>
 /// Holds the current <see cref="HostTable"/>, and computes the proof that a mirror leads to this site.
 /// </summary>
-internal sealed class SiteHosts
+internal sealed class SiteHosts : ISiteRecordListener
 {
-    private readonly SiteOptions site;
+    private readonly IOptions<SiteOptions> site;
     private readonly bool addressIsSet;
     private readonly Lock updateLock = new();
     private volatile MirrorsChanged? mirrors;
@@ -17,9 +18,9 @@ internal sealed class SiteHosts
 
     public SiteHosts(IOptions<SiteOptions> site, IConfiguration configuration)
     {
-        this.site = site.Value;
+        this.site = site;
         addressIsSet = !string.IsNullOrWhiteSpace(configuration["Site:Address"]);
-        table = new HostTable(this.site, addressIsSet, null);
+        table = new HostTable(site.Value, addressIsSet, null);
     }
 
     /// <summary>The current table.</summary>
@@ -27,6 +28,15 @@ internal sealed class SiteHosts
 
     /// <summary>Raised after the table has changed.</summary>
     public event Action? Changed;
+
+    /// <summary>Takes in the site's former addresses.</summary>
+    public Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
+    {
+        if (changed.Any(record => record.Kind == SiteRecordKinds.Address))
+            lock (updateLock)
+                table = new HostTable(site.Value, addressIsSet, mirrors);
+        return Task.CompletedTask;
+    }
 
     /// <summary>Applies the state of mirrors from Ingestion, unless a newer one is known.</summary>
     public void UpdateMirrors(MirrorsChanged newState)
@@ -36,7 +46,7 @@ internal sealed class SiteHosts
             if (mirrors is not null && mirrors.Revision >= newState.Revision && mirrors.Secret == newState.Secret)
                 return;
             mirrors = newState;
-            table = new HostTable(site, addressIsSet, newState);
+            table = new HostTable(site.Value, addressIsSet, newState);
         }
         Changed?.Invoke();
     }
