@@ -28,7 +28,9 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             return;
         }
 
-        var article = rules.Apply(taxonomy.RemoveHiddenTopics(taxonomy.Refile(exported.Article)));
+        var links = site.GetAddresses().Links;
+        var article = rules.Apply(taxonomy.RemoveHiddenTopics(taxonomy.Refile(links.Update(exported.Article))));
+        exported = exported with { Posts = [.. exported.Posts.Select(links.Update)] };
         var post = Describe(article, exported) with { Thread = thread };
         var withheld = WithholdTerms(post);
         await WriteAsync(post with { Terms = [.. post.Terms.Except(withheld)] }, article, exported.Posts, cancellation);

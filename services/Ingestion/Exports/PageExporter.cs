@@ -13,8 +13,9 @@ internal sealed class PageExporter(SiteOptions site, SiteRecords records, Export
 {
     public async Task AddAsync(StaticPageReport page, CancellationToken cancellation)
     {
-        var pictures = page.Pictures ?? [];
-        var text = page.Body ?? "";
+        var links = site.GetAddresses().Links;
+        var pictures = (page.Pictures ?? []).Select(links.Update).ToList();
+        var text = links.Update(page.Body ?? "");
         var ids = pictures.Select(picture => picture.MediaId).OfType<string>().Concat(LinkedDocument.ListIds(text));
         var item = Describe(page);
         var urlsById = await media.CopyAsync(ids, item.Label, cancellation);

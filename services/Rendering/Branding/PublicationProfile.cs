@@ -6,6 +6,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Web;
 
 namespace Broadsheet.Rendering.Branding;
 
@@ -87,7 +88,12 @@ internal sealed class PublicationProfile
         foreach (var (key, author) in site.GetTaxonomy().List(TermKind.Author))
             if (CreateAuthor(author) is not { Role: null, About: null, Photo: null } and var profile)
                 authors.Add(key, profile);
-        Pages = Disk.Read("pages", site.Pages, () => HousePageReader.Read(site.Pages, Editions));
+        var links = site.GetAddresses().Links;
+        Pages =
+        [
+            .. Disk.Read("pages", site.Pages, () => HousePageReader.Read(site.Pages, Editions))
+                .Select(page => page with { Body = SafeHtml.FromTrusted(links.Update(page.Body.ToString())) }),
+        ];
         RootFiles =
         [
             .. RootFileReader

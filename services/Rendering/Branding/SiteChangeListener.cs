@@ -23,6 +23,7 @@ internal sealed partial class SiteChangeListener(
             !changed.Any(record =>
                 record.Kind
                     is SiteRecordKinds.Settings
+                        or SiteRecordKinds.Address
                         or SiteRecordKinds.ModuleSettings
                         or SiteRecordKinds.Section
                         or SiteRecordKinds.Author

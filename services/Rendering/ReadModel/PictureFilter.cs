@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Rendering.ReadModel;
 
 /// <summary>
-/// The read model with <see cref="PictureRules"/> applied to all that it returns, so that no page or feed can forget
-/// them. What is stored and cached below it stays as Storage sent it.
+/// The read model with <see cref="PictureRules"/> and the site's present address applied to all that it returns, so
+/// that no page or feed can forget them. What is stored and cached below it stays as Storage sent it.
 /// </summary>
 internal sealed class PictureFilter(
     [FromKeyedServices(PictureFilter.StoredKey)] IReadModel stored,
@@ -143,7 +143,7 @@ internal sealed class PictureFilter(
 
     private Article Apply(Article article)
     {
-        var shown = RecordingUrls.Apply(site.Value, rules.Apply(article));
+        var shown = RecordingUrls.Apply(site.Value, rules.Apply(site.Value.GetAddresses().Links.Update(article)));
         // Apart from the teaser, or a members' picture would take the place of a lead whose right has ended.
         return article.Restricted is null
             ? shown
@@ -155,6 +155,7 @@ internal sealed class PictureFilter(
 
     private LivePost ApplyToPost(LivePost post)
     {
+        post = site.Value.GetAddresses().Links.Update(post);
         var (body, pictures) = rules.Apply(post.Body, post.Pictures);
         return ReferenceEquals(pictures, post.Pictures) ? post : post with { Body = body, Pictures = pictures };
     }

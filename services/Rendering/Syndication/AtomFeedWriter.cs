@@ -18,7 +18,11 @@ internal static class AtomFeedWriter
             xml.WriteAttributeString("xmlns", "media", null, XmlDocumentWriter.MediaNamespace);
             xml.WriteAttributeString("xmlns", "at", null, Tombstones);
             Language(xml, feed.Language);
-            xml.WriteText("id", feed.AddressOf(FeedFormat.Atom, 1), XmlDocumentWriter.AtomNamespace);
+            xml.WriteText(
+                "id",
+                feed.Site.GetAddresses().GetId(FeedFormat.Atom.PathFor(feed.Path)),
+                XmlDocumentWriter.AtomNamespace
+            );
             xml.WriteText("title", feed.Title, XmlDocumentWriter.AtomNamespace);
             xml.WriteText("updated", feed.Updated.ToRfc3339(), XmlDocumentWriter.AtomNamespace);
             xml.WriteEmptyElement(

@@ -58,7 +58,7 @@ internal sealed record FeedContent
     /// <summary>
     /// The article's permanent id in all feeds: its permanent link, which does not change with the headline.
     /// </summary>
-    public string IdOf(Article article) => Site.AddressOf("/articles/" + article.Id);
+    public string IdOf(Article article) => Site.GetAddresses().GetId("/articles/" + article.Id);
 
     /// <summary>Sections and topics without duplicates and without names that XML cannot represent.</summary>
     public static IEnumerable<string> CategoriesOf(Article article) =>

@@ -144,7 +144,7 @@ internal static class NinjsWriter
     {
         json.WriteStartObject();
         json.WriteString("name", "post-" + post.Id);
-        json.WriteString("uri", site.AddressOf($"/articles/{article.Id}#post-{post.Id}"));
+        json.WriteString("uri", site.GetAddresses().GetId($"/articles/{article.Id}#post-{post.Id}"));
         json.WriteString("type", "text");
         json.WriteString("version", post.Revision.ToString(CultureInfo.InvariantCulture));
         json.WriteString("firstCreated", post.Published.ToRfc3339Milliseconds());

@@ -42,7 +42,9 @@ internal static class RssFeedWriter
         xml.WriteTitle(article.LabelHeadline(feed.Site));
         xml.WriteText("link", feed.Site.AddressOf(article.Path!));
         xml.WriteStartElement("guid");
-        xml.WriteAttributeString("isPermaLink", "true");
+        // A former address may no longer lead here.
+        var isLink = feed.IdOf(article).StartsWith(feed.Site.AddressOf("/"), StringComparison.Ordinal);
+        xml.WriteAttributeString("isPermaLink", isLink ? "true" : "false");
         xml.WriteString(feed.IdOf(article));
         xml.WriteEndElement();
         xml.WriteText("pubDate", article.FirstPublished.ToRfc822());

@@ -22,11 +22,27 @@ internal static class ArticleDecision
         DateTimeOffset now
     )
     {
+        var links = site.GetAddresses().Links;
+        if (!links.HasFormer || command is not (Receive or Edit))
+            return DecideAsGiven(current, command, site, now);
+
+        var updated = current is null ? null : ArticleRewrite.Apply(current, links.Update);
+        var decided = DecideAsGiven(updated, ArticleRewrite.Apply(command, links.Update), site, now);
+        return current is not null && ReferenceEquals(decided.Value, updated) ? current : decided;
+    }
+
+    private static Result<StoredArticle> DecideAsGiven(
+        StoredArticle? current,
+        ArticleCommand command,
+        SiteOptions site,
+        DateTimeOffset now
+    )
+    {
         // Ingestion repeats a copy or an order until it has a receipt, so these two are ignored and not refused.
         if (current is not null && current.Article.IsErased())
             return command is Erase or Receive or Order ? current : DescribeErased(current);
         var taxonomy = site.GetTaxonomy();
-        command = ArticleRefiling.Rename(command, taxonomy);
+        command = ArticleRewrite.Apply(command, taxonomy.Refile);
         if (command is Receive receive)
             command = receive with
             {
@@ -73,7 +89,7 @@ internal static class ArticleDecision
         if (command is Refile)
             return ArticleRefiling.Apply(current, site, now);
 
-        var before = ArticleRefiling.Rename(current.Unmask(), taxonomy);
+        var before = ArticleRewrite.Apply(current.Unmask(), taxonomy.Refile);
         return ApplyRule(before, command, site, now)
             .Then<StoredArticle>(wanted =>
                 ReferenceEquals(wanted, before)

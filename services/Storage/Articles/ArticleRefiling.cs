@@ -1,7 +1,5 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
-using Broadsheet.Storage.Copies;
-using static Broadsheet.Storage.Articles.ArticleCommand;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -17,7 +15,7 @@ internal static class ArticleRefiling
     /// </summary>
     public static StoredArticle Apply(StoredArticle current, SiteOptions site, DateTimeOffset now)
     {
-        var renamed = Rename(current, site.GetTaxonomy());
+        var renamed = ArticleRewrite.Apply(current, site.GetTaxonomy().Refile);
         if (current.Article.Status != ArticleStatus.Published || ReferenceEquals(renamed.Article, current.Article))
             return current;
         var wanted = renamed.Change(renamed.Article, null, "A section, topic or author was renamed or merged");
@@ -32,54 +30,4 @@ internal static class ArticleRefiling
                 isQuiet && current.IsPublic && next.IsPublic ? next.Article.Version : current.RefiledVersion,
         };
     }
-
-    /// <summary>The command with today's names in the article that it brings.</summary>
-    public static ArticleCommand Rename(ArticleCommand command, Taxonomy taxonomy) =>
-        command switch
-        {
-            Receive(var copy) receive => receive with
-            {
-                Copy = copy with
-                {
-                    Article = taxonomy.Refile(copy.Article),
-                    Origin = copy.Origin?.Edit is { } edit
-                        ? copy.Origin with
-                        {
-                            Edit = edit with { Original = taxonomy.Refile(edit.Original) },
-                        }
-                        : copy.Origin,
-                },
-            },
-            SplitOff split => split with { Copy = Rename(split.Copy, taxonomy) },
-            Edit(var change, _) edit => edit with
-            {
-                Change = change with { Article = taxonomy.Refile(change.Article) },
-            },
-            _ => command,
-        };
-
-    /// <summary>The article, the copies of its sources and its plans with today's names.</summary>
-    public static StoredArticle Rename(StoredArticle stored, Taxonomy taxonomy) =>
-        stored with
-        {
-            Article = taxonomy.Refile(stored.Article),
-            Others = [.. stored.Others.Select(copy => Rename(copy, taxonomy))],
-            Plans =
-            [
-                .. stored.Plans.Select(plan =>
-                    plan with
-                    {
-                        From = taxonomy.Refile(plan.From),
-                        To = taxonomy.Refile(plan.To),
-                    }
-                ),
-            ],
-        };
-
-    private static SourceCopy Rename(SourceCopy copy, Taxonomy taxonomy) =>
-        copy with
-        {
-            Article = taxonomy.Refile(copy.Article),
-            Basis = copy.Basis is null ? null : taxonomy.Refile(copy.Basis),
-        };
 }

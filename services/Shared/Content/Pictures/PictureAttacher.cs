@@ -25,7 +25,8 @@ public sealed partial class PictureAttacher(
     private const int MaxNamedSurplus = 20;
 
     private readonly PictureOptions limits = options.Value;
-    private readonly string ownMedia = site.Value.AddressOf("/media/");
+
+    private string OwnMedia => site.Value.AddressOf("/media/");
 
     private readonly record struct PictureRequest(string Key, string? Address, FocalPoint? Focus);
 
@@ -107,7 +108,7 @@ public sealed partial class PictureAttacher(
     /// <summary>Adds the masters that Storage has under the ids that the article names. Nothing is fetched.</summary>
     public async Task<PictureAttachResult> AttachStoredAsync(Article article, MediumLookup lookup)
     {
-        article = await AddPlaybackAsync(article);
+        article = await AddPlaybackAsync(site.Value.GetAddresses().Links.Update(article));
         var found = new Dictionary<string, PictureImportResult>();
         foreach (var request in ListRequests(article).Take(limits.MostPerArticle))
             if ((request.Address is null ? request.Key : FindUploadedId(request.Address)) is { } id)
@@ -172,7 +173,7 @@ public sealed partial class PictureAttacher(
     // A preview does not pass through Storage, which would do this.
     private async Task<Article> AddPlaybackAsync(Article article)
     {
-        article = PlacedRecordings.AddUploads(article, url => url.StartsWith(ownMedia, StringComparison.Ordinal));
+        article = PlacedRecordings.AddUploads(article, url => url.StartsWith(OwnMedia, StringComparison.Ordinal));
         if (Playbacks.ListIds(article) is not [_, ..] ids)
             return article;
         var statuses = (await library.ListStatusesAsync(ids, CancellationToken.None)).Value ?? [];
@@ -187,12 +188,14 @@ public sealed partial class PictureAttacher(
 
     // The id of an uploaded picture that the text shows by its address on this site. Fetching it would give a smaller
     // copy.
-    private string? FindUploadedId(string address) =>
-        address.StartsWith(ownMedia, StringComparison.OrdinalIgnoreCase)
-        && address[ownMedia.Length..].Split('/')[0] is var id
-        && Rendition.IsMediumId(id)
-            ? id
-            : null;
+    private string? FindUploadedId(string address)
+    {
+        var url = site.Value.GetAddresses().Links.Update(address);
+        if (!url.StartsWith(OwnMedia, StringComparison.OrdinalIgnoreCase))
+            return null;
+        var id = url[OwnMedia.Length..].Split('/')[0];
+        return Rendition.IsMediumId(id) ? id : null;
+    }
 
     // The text from a feed contains the pictures' addresses, so a killed picture must be removed from the text too.
     private static Article WithoutKilled(Article article, HashSet<string> keys)
