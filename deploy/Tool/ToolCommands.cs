@@ -59,6 +59,7 @@ public static class ToolCommands
             FailedCommand.Create(),
             BackupCommand.Create(),
             RestoreCommand.Create(),
+            AddressCommand.Create(),
             ImportCommand.Create(),
             ExportCommand.Create(),
             RebuildCommand.Create(),

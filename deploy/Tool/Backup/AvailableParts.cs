@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Tool.Backup;
 
 /// <summary>The answer of <c>GET /api/backup</c>.</summary>
@@ -6,6 +8,9 @@ namespace Broadsheet.Tool.Backup;
 /// <param name="Removable">The parts whose records can be removed; null if the site's release cannot do that.</param>
 internal sealed record AvailableParts(bool Empty, IReadOnlyList<string> Parts, IReadOnlyList<string>? Removable)
 {
+    /// <summary>Whether the site is the real one; null if its release remembers no address.</summary>
+    public AddressReport? Address { get; init; }
+
     /// <summary>Whether the site is in the middle of an upgrade, and may not know all its changes.</summary>
     public bool HasMixedReleases { get; init; }
 

@@ -116,7 +116,11 @@ internal static class BackupCommand
         BackupManifest manifest;
         try
         {
-            manifest = await run.RunAsync(site.Address.ToString(), keep, cancellation);
+            manifest = await run.RunAsync(
+                await BackupOrigin.NameSiteAsync(site, path, cancellation),
+                keep,
+                cancellation
+            );
         }
         finally
         {

@@ -79,6 +79,8 @@ internal static class RestoreCommand
         );
         var log = new RestoreLog(site);
         await log.BeginAsync(folder, manifest, articles, onSite, contents, cancellation);
+        if (contents.Address is not null)
+            await BackupOrigin.SendAsync(site, folder, manifest, cancellation);
         var knowsErasures = contents.Parts.Contains(BackupPartNames.Erased);
         var erasedPeople = contents.Parts.Where(RestoredErasures.IsOfPeople).ToList();
         if (knowsErasures && parsed.GetValue(Generation) is not null)
@@ -120,6 +122,8 @@ internal static class RestoreCommand
         progress.Clear();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         List<string> notes = [.. new[] { await log.DescribeOthersAsync(cancellation), advice }.OfType<string>()];
+        if (contents.Address is not null && await BackupOrigin.CompleteAsync(site, cancellation) is { } hold)
+            notes.Add(hold);
         foreach (var service in missing)
         {
             isComplete = false;
