@@ -114,6 +114,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapSettings();
         pages.MapDesk();
         pages.MapOverview();
+        pages.MapAddress();
         OpsForwarder.Map(pages);
         pages.MapHistory();
         RedirectPages.Map(pages);
