@@ -351,6 +351,8 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         {
             using var answer = await site.Reader.GetAsync(path);
             var body = ChangingParts().Replace(await answer.Content.ReadAsStringAsync(), "");
+            // Ids keep the original's address, and are no links on the restored site.
+            body = Regex.Replace(body, "<guid[^>]*>http://127.0.0.1:", "<guid>port");
             pages[path] =
                 $"{(int)answer.StatusCode} "
                 // The same digits may be part of a time or an id.

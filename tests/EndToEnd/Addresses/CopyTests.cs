@@ -1,0 +1,107 @@
+using Broadsheet.Tests.EndToEnd.Backups;
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Newsletters;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
+
+namespace Broadsheet.Tests.EndToEnd.Addresses;
+
+/// <summary>The ways in which data reaches another address, and the answers that it can get there.</summary>
+public sealed class CopyTests
+{
+    [Fact]
+    public async Task A_restored_copy_tells_no_partner_and_leaves_the_backup_alone_until_it_has_moved()
+    {
+        await using var real = await StartAsync("real");
+        await using var partner = await WebhookReceiver.AddAsync(real.Site);
+        var id = await real.PublishAsync("ferry");
+        var backup = Path.Combine(real.Site.Folder, "backup");
+        await real.RunAsync(0, "backup", backup);
+        await using var copy = await StartAsync("staging");
+
+        Assert.Contains("comes from http://real.localhost", await copy.RunAsync(0, "restore", backup));
+        await copy.SendAsync("POST", $"/api/articles/{id}/kill", new { reason = "A test" });
+        Assert.Contains("on hold", await copy.RunAsync(1, "doctor"));
+        await copy.RunAsync(0, "address", "copy");
+        await copy.RunAsync(0, "restore", backup, "--continue");
+        await copy.Site.RestartAsync();
+
+        Assert.Equal("Copy", await copy.Site.ReadRoleAsync());
+        Assert.Contains("belongs to the original", await copy.RunAsync(2, "backup", backup));
+        await copy.RunAsync(0, "backup", backup + "-copy");
+        await copy.RunAsync(0, "backup", backup + "-copy");
+        Assert.Single(partner.List(id));
+
+        await copy.RunAsync(0, "address", "moved");
+        await copy.Site.AdvanceAsync(TimeSpan.FromSeconds(5));
+        Assert.Equal("article.killed", partner.List(id)[^1].Type);
+    }
+
+    [Fact]
+    public async Task A_trial_moves_unasked_only_while_it_has_nobody_to_send_to()
+    {
+        await using var site = new MailSite();
+        site.UseDomain("trial");
+        await site.InitializeAsync();
+        await site.RestartAtAsync("real");
+        Assert.Equal("Original", await site.ReadRoleAsync());
+
+        using var letter = await TestNewsletter.CreateAsync(site);
+        await letter.AddReadersAsync(1);
+        await site.RestartAtAsync("staging");
+        await letter.SendAsync();
+        Assert.Empty(site.Relay.Messages);
+        Assert.Contains("This site has moved", await letter.Desk.GetPageAsync("/newsroom/overview"));
+
+        await SendAsync(
+            site,
+            "POST /api/people/invitations",
+            new
+            {
+                email = "ida@desk.example",
+                role = "editor",
+                sendMail = true,
+            }
+        );
+        Assert.Single(site.Relay.ListTo("ida@desk.example"));
+
+        await letter.Desk.SubmitAsync("/newsroom/address/moved");
+        await site.AdvanceAsync(TimeSpan.FromSeconds(5));
+        Assert.Single(site.Relay.ListTo(letter.GetAddress(0)));
+        Assert.DoesNotContain("This site has moved", await letter.Desk.GetPageAsync("/newsroom/overview"));
+    }
+
+    [Fact]
+    public async Task An_unsubscribe_link_from_before_a_move_works_with_one_click()
+    {
+        await using var site = new MailSite();
+        site.UseDomain("first");
+        await site.InitializeAsync();
+        using var letter = await TestNewsletter.CreateAsync(site);
+        await letter.AddReadersAsync(2);
+        await letter.SendAsync();
+        var link = new Uri(site.Relay.ListTo(letter.GetAddress(0))[0].Headers["List-Unsubscribe"]!.Trim('<', '>'));
+        var story = await letter.PublishAsync(new { body = "<p>See <a href='/about'>us</a>.</p>" });
+        site.Settings["Site__MovedTo"] = site.UseDomain("second");
+        await site.RestartAsync();
+
+        using var click = new HttpRequestMessage(HttpMethod.Post, link.PathAndQuery)
+        {
+            Headers = { Host = link.Host },
+            Content = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]),
+        };
+        using var response = await site.Reader.SendAsync(click);
+        await letter.OrderAsync(story);
+        await site.SettleAsync();
+
+        Assert.True(response.IsSuccessStatusCode);
+        Assert.Single(site.Relay.ListTo(letter.GetAddress(0)));
+        var mail = site.Relay.ListTo(letter.GetAddress(1))[1];
+        Assert.Contains("http://second.localhost/about", mail.HtmlBody);
+        Assert.DoesNotContain("first.localhost", mail.HtmlBody + mail.TextBody);
+    }
+
+    private static Task<StoreSite> StartAsync(string domain) =>
+        StoreSite.StartAsync("sqlite", site => Task.FromResult(site.UseDomain(domain)));
+}
