@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Stores.Documents;
@@ -183,7 +182,7 @@ internal sealed partial class SiteRecordStore(
                 Id = SiteRecord.CreateId(kind, key),
                 Kind = kind,
                 Version = (known?.Version ?? 0) + 1,
-                Value = value is null ? null : JsonSerializer.Serialize(value, JsonDefaults.Options),
+                Value = value is null ? null : NewerFields.Serialize(known?.Value, value),
                 ChangedAt = time.Now(),
             },
             known
@@ -194,7 +193,7 @@ internal sealed partial class SiteRecordStore(
         lock (gate)
         {
             lastStamp = Math.Max(lastStamp + 1, GetMicroseconds());
-            return row with { Stamp = Math.Max(lastStamp, (known?.Stamp ?? 0) + 1) };
+            return NewerFields.Keep(known, row) with { Stamp = Math.Max(lastStamp, (known?.Stamp ?? 0) + 1) };
         }
     }
 

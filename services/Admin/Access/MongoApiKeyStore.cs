@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Stores;
 using MongoDB.Driver;
@@ -14,7 +15,7 @@ internal sealed class MongoApiKeyStore(IMongoDatabase database) : IApiKeyStore
 
     private readonly IMongoCollection<Document> keys = database.GetCollection<Document>("keys");
 
-    private sealed record Document
+    private sealed record Document : ExtensibleRecord
     {
         public required string Id { get; init; }
 

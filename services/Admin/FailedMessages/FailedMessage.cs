@@ -1,7 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Admin.FailedMessages;
 
 /// <summary>A message that a consumer has given up, with its cause and the article that it is about.</summary>
-internal sealed record FailedMessage
+internal sealed record FailedMessage : ExtensibleRecord
 {
     /// <summary>
     /// Id of the event and its consumer. If the event fails there again, the message has the same id.

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using MongoDB.Driver;
 
@@ -19,7 +20,13 @@ internal sealed class MongoFailedMessageStore(IMongoDatabase database) : IFailed
             .SingleOrDefaultAsync(cancellation);
         await messages.ReplaceOneAsync(
             stored => stored.Id == message.Id,
-            known is null ? message : message with { FirstFailed = known.FirstFailed, Times = known.Times + 1 },
+            known is null
+                ? message
+                : NewerFields.Keep(known, message) with
+                {
+                    FirstFailed = known.FirstFailed,
+                    Times = known.Times + 1,
+                },
             new ReplaceOptions { IsUpsert = true },
             cancellation
         );

@@ -26,7 +26,7 @@ internal sealed class SqliteFailedMessageStore(SqliteDatabase sqlite) : IFailedM
                     .SingleOrDefault();
                 var next = known is null
                     ? message
-                    : message with
+                    : NewerFields.Keep(known, message) with
                     {
                         FirstFailed = known.FirstFailed,
                         Times = known.Times + 1,
@@ -39,8 +39,8 @@ internal sealed class SqliteFailedMessageStore(SqliteDatabase sqlite) : IFailedM
                     ("$id", next.Id),
                     ("$last", next.LastFailed.ToUnixTimeMilliseconds()),
                     ("$receipt", next.ReceiptId?.ToString("N")),
-                    ("$json", JsonSerializer.Serialize(next with { Content = null }, JsonDefaults.Options)),
-                    ("$content", JsonSerializer.Serialize(next.Content, JsonDefaults.Options))
+                    ("$json", JsonSerializer.Serialize(next with { Content = null }, ExtensibleRecord.StoredJson)),
+                    ("$content", JsonSerializer.Serialize(next.Content, ExtensibleRecord.StoredJson))
                 );
             },
             cancellation

@@ -1,10 +1,11 @@
+using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Sources;
 
 /// <summary>A source that is polled: its settings and its state.</summary>
-internal sealed record FeedSource
+internal sealed record FeedSource : ExtensibleRecord
 {
     /// <summary>12 hexadecimal characters, a hash of the first address of the source.</summary>
     public required string Id { get; init; }

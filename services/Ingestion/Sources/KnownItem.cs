@@ -10,7 +10,7 @@ namespace Broadsheet.Ingestion.Sources;
 /// An item that a source has recently listed, and its article. Guids can change, and some are not unique, so an item is
 /// also recognised by its link, title and date. Texts are stored as hashes, to keep the state small.
 /// </summary>
-internal sealed record KnownItem
+internal sealed record KnownItem : ExtensibleRecord
 {
     /// <summary>A match with this score or more is based on more than the guid or the link.</summary>
     public const int SureMatch = 3;

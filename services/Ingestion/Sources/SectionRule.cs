@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Text;
 
@@ -7,7 +8,7 @@ namespace Broadsheet.Ingestion.Sources;
 /// <param name="Match">A topic or section of the item, ignoring case, or the beginning of its address's path, with a
 /// slash.</param>
 /// <param name="Section">The section path.</param>
-internal sealed record SectionRule(string Match, IReadOnlyList<string> Section)
+internal sealed record SectionRule(string Match, IReadOnlyList<string> Section) : ExtensibleRecord
 {
     /// <summary>The section of the first rule that fits; null if none fits.</summary>
     public static IReadOnlyList<string>? FindSection(IReadOnlyList<SectionRule> rules, ArticleDraft draft, Uri? feed) =>

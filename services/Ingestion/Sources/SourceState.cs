@@ -1,9 +1,10 @@
+using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Sources.Agencies;
 
 namespace Broadsheet.Ingestion.Sources;
 
 /// <summary>The state of a source after its last poll.</summary>
-internal sealed record SourceState
+internal sealed record SourceState : ExtensibleRecord
 {
     public DateTimeOffset NextPoll { get; init; }
 

@@ -65,7 +65,7 @@ internal sealed class SqliteSourceStore(SqliteDatabase sqlite) : ISourceStore
                         ("$source", note.SourceId),
                         ("$key", note.Key),
                         ("$at", note.At.ToUnixTimeMilliseconds()),
-                        ("$json", JsonSerializer.Serialize(note, JsonDefaults.Options))
+                        ("$json", JsonSerializer.Serialize(note, ExtensibleRecord.StoredJson))
                     ) == 1;
                 if (isNew)
                     connection.Execute(
@@ -137,8 +137,8 @@ internal sealed class SqliteSourceStore(SqliteDatabase sqlite) : ISourceStore
                     ("$id", source.Id),
                     ("$name", source.Name),
                     ("$next", source.State.NextPoll.ToUnixTimeMilliseconds()),
-                    ("$json", JsonSerializer.Serialize(source, JsonDefaults.Options)),
-                    ("$state", JsonSerializer.Serialize(source.State, JsonDefaults.Options))
+                    ("$json", JsonSerializer.Serialize(source, ExtensibleRecord.StoredJson)),
+                    ("$state", JsonSerializer.Serialize(source.State, ExtensibleRecord.StoredJson))
                 ) == 1,
             cancellation
         );
@@ -152,7 +152,7 @@ internal sealed class SqliteSourceStore(SqliteDatabase sqlite) : ISourceStore
             """,
             ("$id", id),
             ("$next", state.NextPoll.ToUnixTimeMilliseconds()),
-            ("$state", JsonSerializer.Serialize(state, JsonDefaults.Options))
+            ("$state", JsonSerializer.Serialize(state, ExtensibleRecord.StoredJson))
         );
 
     private static FeedSource ReadSource(SqliteDataReader row) =>

@@ -224,7 +224,7 @@ internal sealed class SettingsEditor(
         };
 
     private static State ToState(SiteRecord record) =>
-        new(record.Version + 1, record.ChangedAt, record.Read<StoredSettings>()!);
+        new(record.Version + 1, record.ChangedAt, record.Read<StoredSettings>()!, record.Json);
 
     private static State ToState(EarlierSettings earlier) =>
         new(
@@ -238,16 +238,8 @@ internal sealed class SettingsEditor(
             EarlierSettings.ToId(state.Version),
             state.Version,
             state.ChangedAt,
-            JsonSerializer.Serialize(
-                state.Stored with
-                {
-                    Logo = null,
-                    Icon = null,
-                    Pictures = [],
-                },
-                JsonDefaults.Options
-            )
+            NewerFields.Serialize(state.Json, state.Stored with { Logo = null, Icon = null, Pictures = [] })
         );
 
-    private sealed record State(int Version, DateTimeOffset? ChangedAt, StoredSettings Stored);
+    private sealed record State(int Version, DateTimeOffset? ChangedAt, StoredSettings Stored, string? Json = null);
 }

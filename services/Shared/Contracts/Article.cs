@@ -117,6 +117,9 @@ public sealed record Article : ExtensibleRecord
     /// <summary>Set only where the other fields have just the teaser: see <see cref="Paywall"/>.</summary>
     public RestrictedContent? Restricted { get; init; }
 
+    /// <summary>Carries the unknown fields of <see cref="Restricted"/> while the article is whole.</summary>
+    internal RestrictedContent? JoinedFrom { get; init; }
+
     /// <summary>Name of the sponsor who paid for the article; null for editorial content.</summary>
     public string? SponsoredBy { get; init; }
 

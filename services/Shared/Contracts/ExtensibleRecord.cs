@@ -28,6 +28,15 @@ public abstract record ExtensibleRecord
         return JsonSerializer.Deserialize<T>(json, JsonDefaults.Options)!;
     }
 
+    internal bool HasUnknownFields => unknownFields is { Count: > 0 };
+
+    /// <summary>A copy that has the unknown fields of another record, unless this one has its own.</summary>
+    internal ExtensibleRecord InheritFrom(ExtensibleRecord stored) =>
+        this with
+        {
+            unknownFields = HasUnknownFields ? unknownFields : stored.unknownFields,
+        };
+
     public virtual bool Equals(ExtensibleRecord? other) => EqualityContract == other?.EqualityContract;
 
     public override int GetHashCode() => 0;

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A post of a live blog. It changes by itself, without a new version of its article.</summary>
-public sealed record LivePost
+public sealed record LivePost : ExtensibleRecord
 {
     /// <summary>
     /// 16 characters of <c>a-z2-7</c>, derived from the article and the sender's own identifier of the post.

@@ -42,7 +42,7 @@ public static partial class Paywall
             Audio = [.. article.Audio.Where(file => PlacedRecordings.Contains(teaser, file.Address, file.MediaId))],
             Documents = null,
             Notes = [.. article.Notes.Select(note => note with { Changes = null })],
-            Restricted = new()
+            Restricted = (article.JoinedFrom ?? new() { Body = "" }) with
             {
                 Body = article.Body,
                 Pictures = article.Pictures,
@@ -68,6 +68,7 @@ public static partial class Paywall
                 Documents = whole.Documents,
                 Notes = whole.Notes,
                 Restricted = null,
+                JoinedFrom = whole.HasUnknownFields ? whole : null,
             };
 
     /// <summary>A body as it is shown.</summary>

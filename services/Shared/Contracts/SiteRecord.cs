@@ -37,5 +37,5 @@ public sealed record SiteRecord
 
     /// <summary>Parses the value; null if the record was deleted.</summary>
     public T? Read<T>()
-        where T : class => Json is null ? null : JsonSerializer.Deserialize<T>(Json, JsonDefaults.Options);
+        where T : class => Json is null ? null : JsonSerializer.Deserialize<T>(Json, ExtensibleRecord.StoredJson);
 }

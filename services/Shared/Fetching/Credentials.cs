@@ -4,7 +4,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Fetching;
 
 /// <summary>The site's user name and password, or its token, for a source. They are never shown again.</summary>
-public sealed record Credentials
+public sealed record Credentials : ExtensibleRecord
 {
     public string? User { get; init; }
 

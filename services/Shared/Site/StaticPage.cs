@@ -5,7 +5,7 @@ namespace Broadsheet.Site;
 /// <summary>
 /// A static page that editors keep. Its record's key is its decoded path without the first slash: <c>fa/about/team</c>.
 /// </summary>
-public sealed record StaticPage
+public sealed record StaticPage : ExtensibleRecord
 {
     /// <summary>Rendering's list of the pages that Markdown files make. The gateway does not forward it.</summary>
     public const string FilesPath = "/api/inner/page-files";

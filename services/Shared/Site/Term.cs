@@ -7,7 +7,7 @@ namespace Broadsheet.Site;
 /// A section, topic or author as editors have described it: the value of a site record. A value that is null comes from
 /// the publication's file, and an empty one overrides the file with nothing.
 /// </summary>
-public sealed record Term
+public sealed record Term : ExtensibleRecord
 {
     /// <summary>The names of a section's parents, outermost first, then the term's own.</summary>
     public required IReadOnlyList<string> Names { get; init; }

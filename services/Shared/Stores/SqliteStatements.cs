@@ -56,7 +56,7 @@ public static class SqliteStatements
     /// string would take twice the memory in between.
     /// </summary>
     public static T GetDocument<T>(this SqliteDataReader row, int column) =>
-        JsonSerializer.Deserialize<T>(row.GetFieldValue<byte[]>(column), JsonDefaults.Options)!;
+        JsonSerializer.Deserialize<T>(row.GetFieldValue<byte[]>(column), ExtensibleRecord.StoredJson)!;
 
     private static SqliteCommand RentStatement(
         SqliteConnection connection,

@@ -49,7 +49,7 @@ internal static class ArticleVersioning
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
         next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
-        return ArticleTimelines.Record(current, next, now);
+        return NewerFields.Keep(current, ArticleTimelines.Record(current, next, now));
     }
 
     private static StoredArticle ChooseVersion(StoredArticle current, StoredArticle next, DateTimeOffset now)

@@ -5,7 +5,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>A change of an article that is to be made at a time.</summary>
-internal sealed record PlannedChange
+internal sealed record PlannedChange : ExtensibleRecord
 {
     /// <summary>Identifies the plan within the article.</summary>
     public required string Id { get; init; }

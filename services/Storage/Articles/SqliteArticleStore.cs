@@ -79,10 +79,10 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
 
     private Task<bool> WriteArticleAsync(StoredArticle next, StoredArticle? replaced, CancellationToken cancellation)
     {
-        var json = JsonSerializer.SerializeToUtf8Bytes(next, JsonDefaults.Options);
+        var json = JsonSerializer.SerializeToUtf8Bytes(next, ExtensibleRecord.StoredJson);
         var replacedJson =
             replaced is not null && replaced.Article.Version != next.Article.Version
-                ? JsonSerializer.SerializeToUtf8Bytes(replaced.ToEarlierVersion(), JsonDefaults.Options)
+                ? JsonSerializer.SerializeToUtf8Bytes(replaced.ToEarlierVersion(), ExtensibleRecord.StoredJson)
                 : null;
         return database.WriteAsync(
             connection =>
@@ -357,7 +357,7 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
 
     // The column overrides the JSON, because versions are announced after they are written.
     private static StoredArticle ParseArticle((byte[] Json, bool Announced) row) =>
-        JsonSerializer.Deserialize<StoredArticle>(row.Json, JsonDefaults.Options)! with
+        JsonSerializer.Deserialize<StoredArticle>(row.Json, ExtensibleRecord.StoredJson)! with
         {
             Announced = row.Announced,
         };

@@ -11,7 +11,7 @@ namespace Broadsheet.Storage.Articles;
 /// The current version of an article with the state that Storage keeps for it. Always written as a whole, as one row or
 /// document.
 /// </summary>
-internal sealed record StoredArticle
+internal sealed record StoredArticle : ExtensibleRecord
 {
     public string Id => Article.Id;
 

@@ -3,7 +3,9 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Storage.Copies;
 
 /// <summary>Orders copies of an article by the source's time of change, then by the time of receipt.</summary>
-internal sealed record CopyStamp(DateTimeOffset Updated, DateTimeOffset ReceivedAt) : IComparable<CopyStamp>
+internal sealed record CopyStamp(DateTimeOffset Updated, DateTimeOffset ReceivedAt)
+    : ExtensibleRecord,
+        IComparable<CopyStamp>
 {
     /// <summary>
     /// The time stamps of a received copy. A first copy without a time of change is dated by its first publication, a

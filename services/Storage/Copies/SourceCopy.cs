@@ -12,7 +12,7 @@ internal sealed record SourceCopy(
     [property: JsonConverter(typeof(SplitArticleConverter))] Article Article,
     CopyStamp Newest,
     bool Named
-)
+) : ExtensibleRecord
 {
     /// <summary>
     /// The rank of the copy. Null if its source gave no ranking data, or if an earlier release stored it.

@@ -7,7 +7,7 @@ namespace Broadsheet.Storage.Copies;
 /// own host is that of a name (address or guid) that both copies give. The result does not depend on the order of
 /// arrival.
 /// </summary>
-internal sealed record SourceRank
+internal sealed record SourceRank : ExtensibleRecord
 {
     /// <summary>Priority of the source.</summary>
     public int Priority { get; init; }

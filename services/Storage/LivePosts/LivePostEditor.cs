@@ -42,6 +42,7 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
             if (ReferenceEquals(next, current))
                 return next.Post;
             next = next with { Documents = LinkedDocument.FromIds(LinkedDocument.ListIds(next.Post.Body)) };
+            next = NewerFields.Keep(current, next);
             if (!await posts.SaveAsync(next, current?.Post.Revision ?? 0, cancellation))
                 continue;
             if (current is not null)

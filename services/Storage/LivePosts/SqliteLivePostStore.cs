@@ -30,7 +30,7 @@ internal sealed class SqliteLivePostStore(SqliteDatabase database) : ILivePostSt
 
     public Task<bool> SaveAsync(StoredLivePost next, int replaced, CancellationToken cancellation)
     {
-        var json = JsonSerializer.SerializeToUtf8Bytes(next, JsonDefaults.Options);
+        var json = JsonSerializer.SerializeToUtf8Bytes(next, ExtensibleRecord.StoredJson);
         return database.WriteAsync(
             connection =>
                 connection.Execute(

@@ -6,7 +6,7 @@ using MongoDB.Bson;
 namespace Broadsheet.Storage.LivePosts;
 
 /// <summary>The current revision of a post with the state that Storage keeps for it.</summary>
-internal sealed record StoredLivePost
+internal sealed record StoredLivePost : ExtensibleRecord
 {
     public string Id => Post.Id;
 

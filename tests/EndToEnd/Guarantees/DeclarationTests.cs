@@ -130,11 +130,16 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
     }
 
     [Fact, Trait("level", "quick")]
-    public void Every_stored_record_keeps_unknown_fields_at_any_depth()
+    public void Every_type_in_a_stored_record_has_room_for_unknown_fields()
     {
         var stored = new HashSet<Type>();
         foreach (var schema in Collections.Schemas)
             Add(schema.GetType().GenericTypeArguments[0]);
+        // The hand-written stores. NewerFieldTests edits such records.
+        Add(Type.GetType("Broadsheet.Storage.Articles.StoredArticle, Broadsheet.Storage")!);
+        Add(Type.GetType("Broadsheet.Storage.LivePosts.StoredLivePost, Broadsheet.Storage")!);
+        Add(Type.GetType("Broadsheet.Ingestion.Sources.FeedSource, Broadsheet.Ingestion")!);
+        Add(Type.GetType("Broadsheet.Admin.FailedMessages.FailedMessage, Broadsheet.Admin")!);
 
         Assert.Contains(typeof(Picture), stored);
         Assert.Empty(stored.Where(type => !type.IsAssignableTo(typeof(ExtensibleRecord))).Select(type => type.Name));

@@ -108,7 +108,17 @@ public sealed class HtmlPageReaderTests
         Assert.Equal(["Mara Velde"], draft.Bylines);
         Assert.Equal(new DateTimeOffset(2026, 5, 3, 0, 0, 0, TimeSpan.Zero), draft.FirstPublished);
         Assert.Null(draft.Address);
-        Assert.DoesNotContain("nowhere.invalid", draft.Body);
+    }
+
+    [Fact]
+    public void A_page_without_a_URL_gets_no_invented_host_in_its_links()
+    {
+        var page = CreatePage("").Replace("grain barge", "<a href='/barges'>grain barge</a>");
+
+        var draft = Read(page, address: null);
+
+        Assert.Contains("<a href=\"/barges\">grain barge</a>", draft.Body);
+        Assert.Null(draft.BodyBase);
     }
 
     [Theory]

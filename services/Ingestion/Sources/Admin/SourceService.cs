@@ -182,7 +182,7 @@ internal sealed class SourceService(
     {
         if (await sources.FindAsync(id, cancellation) is not { } source)
             return SourceNotFound(id);
-        var changed = change(source);
+        var changed = NewerFields.Keep(source, change(source));
         var isReplaced = await sources.ReplaceAsync(changed, cancellation);
         worker.Wake();
         return isReplaced ? await CreateReportAsync(changed, cancellation) : SourceNotFound(id);

@@ -1,7 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Ingestion.Sources.Agencies;
 
 /// <summary>An agency's item that has not been accepted yet.</summary>
-internal sealed record AgencyRetry
+internal sealed record AgencyRetry : ExtensibleRecord
 {
     /// <summary>See <see cref="AgencyItem.Key"/>.</summary>
     public required string Key { get; init; }

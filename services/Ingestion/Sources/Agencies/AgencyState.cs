@@ -1,7 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Ingestion.Sources.Agencies;
 
 /// <summary>The position of a source in an agency's stream of items.</summary>
-internal sealed record AgencyState
+internal sealed record AgencyState : ExtensibleRecord
 {
     /// <summary>The source's URL when this was stored. <see cref="Next"/> is not valid for another one.</summary>
     public string? Address { get; init; }

@@ -106,7 +106,7 @@ internal sealed partial class FeedPoller(
                             },
                             overrun
                         );
-                    await sources.SetStateAsync(source.Id, state, cancellation);
+                    await sources.SetStateAsync(source.Id, NewerFields.Keep(current.State, state), cancellation);
                 }
                 return ingested;
             },
@@ -159,7 +159,7 @@ internal sealed partial class FeedPoller(
         // The readable items are accepted. The source is still polled less often, and paused in the end.
         if (ingested is { Ok: true, Value.Overrun: { } overrun })
             state = GetFailureState(source with { State = state with { Failures = source.State.Failures } }, overrun);
-        await sources.SetStateAsync(source.Id, state, cancellation);
+        await sources.SetStateAsync(source.Id, NewerFields.Keep(source.State, state), cancellation);
         if ((ingested.Ok ? ingested.Value.Overrun : ingested.Problem) is { } problem)
             SourceMetrics.CountFailure(problem);
         else
