@@ -87,6 +87,7 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         builder.Services.AddSingleton<ArticleEraser>();
         builder.Services.AddSingleton<LivePostEditor>();
         AddJobs(builder.Services);
+        builder.AddWarning("article clock", services => services.GetRequiredService<ArticleClockCheck>().Warning);
         builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<EditionMover>());
         builder.Services.AddSingleton<DuplicateResolver>();
         builder.Services.AddSingleton<StoryLinker>();
@@ -101,6 +102,7 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         var hour = TimeSpan.FromHours(1);
         services.AddJob<AnnouncementSweep>();
         services.AddJob<EditionMover>();
+        services.AddJob<ArticleClockCheck>();
         services.AddJob<FilterKeyBackfill>(new("filter-keys", hour), (backfill, stopping) =>
             backfill.RunAsync(stopping)
         );

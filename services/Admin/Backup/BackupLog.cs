@@ -51,7 +51,8 @@ internal sealed class BackupLog(
     {
         var stored = await ChangeAsync(
             state =>
-                GetDueTime(state) > time.Now() || (state.LeaseEnd > time.Now() && state.Runner != process)
+                GetDueTime(state) > time.Now()
+                || (StoredTimes.IsLeased(state.LeaseEnd, LeaseLife, time.Now()) && state.Runner != process)
                     ? state
                     : state with
                     {
@@ -88,6 +89,8 @@ internal sealed class BackupLog(
     // Counted from the last success, so that a time which passed while the site was down is still due.
     private DateTimeOffset GetDueTime(BackupState state)
     {
+        if (StoredTimes.IsAhead(state.FailedAt ?? state.SucceededAt ?? state.Since, time.Now()))
+            return time.Now() - StoredTimes.Tolerance;
         // After a restart a failed run is repeated at once: the operator may have corrected a setting.
         if (state.FailedAt is not { } failed || failed < startedAt)
             return state.FailedAt ?? GetNextTime(state.SucceededAt ?? state.Since);

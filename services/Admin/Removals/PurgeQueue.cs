@@ -130,7 +130,8 @@ internal sealed class PurgeQueue(IPurgeStore store, IRemovalStore removals, Time
     {
         var (known, now) = (await store.FindLeaseAsync(cancellation), time.Now());
         if (
-            known?.Ends > now
+            known is not null
+            && StoredTimes.IsLeased(known.Ends, LeaseTime, now)
             && (
                 known.Process != poll.Process
                 || (poll.Outcome is null && known.Ends > now + LeaseTime - RenewalInterval)

@@ -19,7 +19,7 @@ internal static class ReaderChanges
     {
         var before = reader.ListChoices();
         var after = choices.Aggregate(before, (standing, next) =>
-            ConsentDecision.Decide(standing, next, replacesLists)
+            ConsentDecision.Decide(standing, next, now, replacesLists)
         );
         if (ReferenceEquals(before, after))
             return reader;

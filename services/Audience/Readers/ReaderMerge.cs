@@ -9,7 +9,10 @@ internal static class ReaderMerge
     /// </summary>
     public static Reader Merge(Reader known, Reader restored)
     {
-        var later = restored.Changed > known.Changed ? restored : known;
+        var later =
+            Continues(restored, known) || (restored.Changed > known.Changed && !Continues(known, restored))
+                ? restored
+                : known;
         var wasErased = known.IsErased || known.LastErased >= restored.Changed;
         if (wasErased || restored.IsErased || known.Token == restored.Token)
             return later;
@@ -28,6 +31,14 @@ internal static class ReaderMerge
         };
         return Combine(both, known);
     }
+
+    // The history tells which state came later, even if the clock was ahead at the earlier one.
+    private static bool Continues(Reader reader, Reader earlier) =>
+        reader.Token == earlier.Token
+        && reader.Consents.Count > earlier.Consents.Count
+        && earlier.Consents.Zip(reader.Consents).All(pair => pair.First.Time == pair.Second.Time)
+        && earlier.Consents is [.., var last]
+        && last.Time > reader.Changed;
 
     private static Reader Combine(Reader reader, Reader other)
     {

@@ -159,7 +159,10 @@ internal sealed partial class ImportWorker(
         var now = time.Now();
         foreach (var job in await jobs.ListAsync(new(ImportJob.ByHasSpool.Is(true)), stopping))
         {
-            if (work.ContainsKey(job.Id) || job.Lease is not null && !isAlone && job.LeaseEnd > now)
+            if (
+                work.ContainsKey(job.Id)
+                || job.Lease is not null && !isAlone && StoredTimes.IsLeased(job.LeaseEnd, LeaseTerms.Duration, now)
+            )
                 continue;
             if (job.HasEnded())
                 await store.RemoveSpoolAsync(job, stopping);

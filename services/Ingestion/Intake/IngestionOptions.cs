@@ -50,7 +50,7 @@ internal sealed class IngestionOptions : IValidatableObject
     [Range(1, 16)]
     public int PollsPerHost { get; set; } = 2;
 
-    /// <summary>Number of failures in a row after which a source is paused until an operator resumes it.</summary>
+    /// <summary>Failures in a row, not counting outages, after which a source is paused until it is resumed.</summary>
     [Range(1, 1000)]
     public int FailuresBeforePause { get; set; } = 10;
 

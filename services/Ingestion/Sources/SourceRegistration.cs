@@ -1,5 +1,6 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Fetching;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Admin;
@@ -32,5 +33,7 @@ internal static class SourceRegistration
         builder.Services.AddSingleton<Discovery>();
         builder.Services.AddSingleton<SourceService>();
         builder.Services.AddJob<PollWorker>();
+        builder.Services.AddJob<SourceClockCheck>();
+        builder.AddWarning("source clock", services => services.GetRequiredService<SourceClockCheck>().Warning);
     }
 }

@@ -21,6 +21,9 @@ internal sealed record SourceState : ExtensibleRecord
     /// <summary>Number of failed polls since the last success.</summary>
     public int Failures { get; init; }
 
+    /// <summary>Number of those failures in which the server was down or busy.</summary>
+    public int Outages { get; init; }
+
     /// <summary>Time at which it was paused because it failed too often. An operator can resume it.</summary>
     public DateTimeOffset? GivenUp { get; init; }
 

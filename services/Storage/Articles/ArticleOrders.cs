@@ -13,7 +13,7 @@ internal static class ArticleOrders
     public static StoredArticle Apply(StoredArticle current, ArticleOrdered order, DateTimeOffset now) =>
         order switch
         {
-            { Kill: not null } or { Revive: true } => SetKill(current, order),
+            { Kill: not null } or { Revive: true } => SetKill(current, order, now),
             { Pin: { } pin } => Pin(current, pin, order, now),
             _ => current,
         };
@@ -22,12 +22,15 @@ internal static class ArticleOrders
     /// The articles that must move, because a newer order gave their place to another one. Each moves down by one
     /// place; the caller repeats this until nothing moves.
     /// </summary>
-    public static IReadOnlyList<StoredArticle> FindDisplaced(IReadOnlyList<StoredArticle> pinned) =>
+    public static IReadOnlyList<StoredArticle> FindDisplaced(IReadOnlyList<StoredArticle> pinned, DateTimeOffset now) =>
         [
             .. pinned
                 .GroupBy(stored => (stored.Article.Edition, stored.Article.Pin))
                 .SelectMany(same =>
-                    same.OrderByDescending(stored => stored.PinOrdered).ThenBy(stored => stored.Id).Skip(1)
+                    same.OrderBy(stored => StoredTimes.IsAhead(stored.PinOrdered, now))
+                        .ThenByDescending(stored => stored.PinOrdered)
+                        .ThenBy(stored => stored.Id)
+                        .Skip(1)
                 ),
         ];
 
@@ -81,9 +84,9 @@ internal static class ArticleOrders
         Article Remove(Article from) => ArticlePictures.Remove(from, picture => picture.MediaId == id);
     }
 
-    private static StoredArticle SetKill(StoredArticle current, ArticleOrdered order)
+    private static StoredArticle SetKill(StoredArticle current, ArticleOrdered order, DateTimeOffset now)
     {
-        if (order.OrderedAt <= current.KillOrdered)
+        if (!StoredTimes.Follows(order.OrderedAt, current.KillOrdered, now))
             return current;
         var article = order.Kill is null ? current.Article : current.Article with { Pin = null, PinnedUntil = null };
         return current.Change(article with { Kill = order.Kill }, order.By, order.Reason) with
@@ -102,7 +105,7 @@ internal static class ArticleOrders
 
     private static StoredArticle Pin(StoredArticle current, PinOrder pin, ArticleOrdered order, DateTimeOffset now)
     {
-        if (order.OrderedAt <= current.PinOrdered)
+        if (!StoredTimes.Follows(order.OrderedAt, current.PinOrdered, now))
             return current;
         var place =
             pin.Until <= now || current.Article is not { Status: ArticleStatus.Published, Kill: null }

@@ -30,7 +30,7 @@ internal static class EditedReleases
     )
     {
         // A repetition must not undo later edits. It may bring pictures that arrived late.
-        if (current.EditedInReview >= edit.Decided)
+        if (!StoredTimes.Follows(edit.Decided, current.EditedInReview, now))
             return AddPictures(current, received.Article);
         var kept = ArticleEdits.KeepByDesk(current, now) with { EditedInReview = edit.Decided };
         var (next, proposed) = ReceiveOriginal(kept, received with { Article = edit.Original }, now);

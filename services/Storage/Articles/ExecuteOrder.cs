@@ -6,9 +6,13 @@ using MassTransit;
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Executes operators' orders on stored articles and publishes a receipt for each.</summary>
-internal sealed class ExecuteOrder(IArticleStore store, ArticleEditor editor, DuplicateResolver duplicates, IBus bus)
-    : IConsumer<ArticleOrdered>,
-        IConsumer<EventBatch<ArticleOrdered>>
+internal sealed class ExecuteOrder(
+    IArticleStore store,
+    ArticleEditor editor,
+    DuplicateResolver duplicates,
+    IBus bus,
+    TimeProvider time
+) : IConsumer<ArticleOrdered>, IConsumer<EventBatch<ArticleOrdered>>
 {
     // An order may overtake the event that brings its article.
     private static readonly TimeSpan LookupInterval = TimeSpan.FromMilliseconds(50);
@@ -64,7 +68,10 @@ internal sealed class ExecuteOrder(IArticleStore store, ArticleEditor editor, Du
 
     private async Task MoveDisplacedPinsAsync(CancellationToken cancellation)
     {
-        while (ArticleOrders.FindDisplaced(await store.FindPinnedAsync(cancellation)) is { Count: > 0 } displaced)
+        while (
+            ArticleOrders.FindDisplaced(await store.FindPinnedAsync(cancellation), time.Now())
+                is { Count: > 0 } displaced
+        )
             foreach (var stored in displaced)
                 await editor.ExecuteAsync(
                     stored.Id,

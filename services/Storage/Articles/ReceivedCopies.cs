@@ -39,19 +39,20 @@ internal static class ReceivedCopies
     /// (<see cref="StoredArticle.Has"/>), store that as an article of its own.
     /// </summary>
     public static StoredArticle Apply(
-        StoredArticle current,
+        StoredArticle stored,
         ArticleReceived received,
         SiteOptions site,
         DateTimeOffset now
     )
     {
+        var current = FutureStamps.Rewind(stored, received, now);
         var isDesk = received.Origin is { IsDesk: true };
         if (
             isDesk
             && received.Article.Id == current.ShownId
             && CopyStamp.FromCopy(received, isFirst: false).CompareTo(current.Newest) <= 0
         )
-            return current;
+            return stored;
         received = OpenOrders.AssignTime(received, current);
         var next =
             current.Article.Kill is not null || (current.IsKeptByDesk && !isDesk)
@@ -67,7 +68,7 @@ internal static class ReceivedCopies
                     FormerUrls = FormerUrl.Clean([.. next.Article.FormerUrls ?? [], .. added]),
                 },
             };
-        return next?.Change(next.Article, GetSender(received), received.Origin?.Note) ?? current;
+        return next?.Change(next.Article, GetSender(received), received.Origin?.Note) ?? stored;
     }
 
     /// <summary>The article with the content of a newer copy. Id, URLs, pin, notes and first date are kept.</summary>

@@ -45,6 +45,20 @@ public sealed class JobLeaseTests : IAsyncDisposable
         );
     }
 
+    [Theory]
+    [InlineData(5, false)]
+    [InlineData(86_400, true)]
+    public async Task A_lease_from_a_clock_that_was_far_ahead_does_not_hold(int seconds, bool isFree)
+    {
+        var ahead = new FakeTimeProvider();
+        ahead.Advance(TimeSpan.FromSeconds(seconds));
+        var other = StartProcess(new FakeTimeProvider());
+
+        Assert.True(
+            await StartProcess(ahead)("sweep", async _ => Assert.Equal(isFree, await TryAsync(other, "sweep")), default)
+        );
+    }
+
     private static Task<bool> TryAsync(ExclusiveRun process, string job) =>
         process(job, _ => Task.CompletedTask, CancellationToken.None);
 

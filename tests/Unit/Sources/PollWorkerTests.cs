@@ -107,7 +107,10 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
             {
                 Assert.True(source.State.LastError!.Length > 20, source.State.LastError);
                 Assert.Equal(0, source.State.Accepted);
-                Assert.InRange(requestCounts[source.Address], 1, 2);
+                if (kind == "slow")
+                    Assert.Null(source.State.GivenUp);
+                else
+                    Assert.InRange(requestCounts[source.Address], 1, 2);
             }
         }
         Assert.Equal(healthySourceCount, await CountAcceptedAsync(services.Acceptances));

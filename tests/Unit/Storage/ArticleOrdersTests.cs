@@ -110,7 +110,7 @@ public sealed class ArticleOrdersTests
                     )
             )
             .ToList();
-        while (ArticleOrders.FindDisplaced(articles) is { Count: > 0 } moved)
+        while (ArticleOrders.FindDisplaced(articles, DateTimeOffset.MaxValue) is { Count: > 0 } moved)
             articles =
             [
                 .. articles.Select(stored =>

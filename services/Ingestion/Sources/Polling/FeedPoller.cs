@@ -296,6 +296,7 @@ internal sealed partial class FeedPoller(
             LastPoll = now,
             LastError = problem.Detail,
             Failures = failures,
+            Outages = Schedule.CountOutages(state, problem),
             NextPoll = now + (pause ?? options.Value.LongestPoll),
             GivenUp = pause is null ? now : null,
         };

@@ -19,6 +19,12 @@ internal static class Schedule
     // Servers often send long cache times that were not meant for feeds, so only this much is respected.
     private static readonly TimeSpan LongestMaxAge = TimeSpan.FromHours(1);
 
+    // Kills must arrive soon after an outage, however long it was.
+    private static readonly TimeSpan LongestOutagePause = TimeSpan.FromHours(1);
+
+    // Longer than a process claims a source for one poll.
+    private static readonly TimeSpan LongestClaim = TimeSpan.FromMinutes(10);
+
     /// <summary>The longest pause that a server may ask for (<c>Retry-After</c>).</summary>
     public static readonly TimeSpan LongestRetryAfter = TimeSpan.FromDays(30);
 
@@ -59,7 +65,7 @@ internal static class Schedule
 
     /// <summary>
     /// Time of the next poll after a failure. The pause doubles each time. Null if the source has failed so often that
-    /// it is paused.
+    /// it is paused. Outages do not count for that.
     /// </summary>
     /// <param name="source">The source.</param>
     /// <param name="failures">Failures in a row, this one included.</param>
@@ -68,12 +74,27 @@ internal static class Schedule
     public static TimeSpan? AfterFailure(FeedSource source, int failures, Problem problem, IngestionOptions options)
     {
         // 410 means that the feed is gone for good (RFC 9110 section 15.5.11).
-        if (problem.RemoteStatus == StatusCodes.Status410Gone || failures >= options.FailuresBeforePause)
+        if (problem.RemoteStatus == StatusCodes.Status410Gone)
+            return null;
+        if (!IsOutage(problem) && failures - CountOutages(source.State, problem) >= options.FailuresBeforePause)
             return null;
         var every = FindInterval(source) ?? options.PollEvery;
-        var longest = Longer(every, options.LongestPoll);
+        var limit = IsOutage(problem) ? Shorter(LongestOutagePause, options.LongestPoll) : options.LongestPoll;
+        var longest = Longer(every, limit);
         var pause = Backoff.GetPause(failures, every, longest);
         return Longer(pause, Shorter(problem.RetryAfter ?? TimeSpan.Zero, LongestRetryAfter));
+    }
+
+    /// <summary>The <see cref="SourceState.Outages"/> after one more failure.</summary>
+    public static int CountOutages(SourceState state, Problem problem) =>
+        Math.Min(state.Outages, state.Failures) + (IsOutage(problem) ? 1 : 0);
+
+    /// <summary>Whether a healthy feed's next poll is further away than its interval. Agencies set their own.</summary>
+    public static bool WaitsTooLong(FeedSource source, IngestionOptions options, DateTimeOffset now)
+    {
+        var longest = Longer(source.PollEvery ?? options.LongestPoll, Longer(options.ShortestPoll, LongestClaim));
+        return source.State is { Failures: 0, Agency: null }
+            && StoredTimes.IsAhead(source.State.NextPoll, now + longest);
     }
 
     /// <summary>Average number of new items per day, after a poll with new items.</summary>
@@ -97,6 +118,9 @@ internal static class Schedule
         var kept = Math.Exp(-passed / Memory);
         return known * kept + items / passed.TotalDays * (1 - kept);
     }
+
+    private static bool IsOutage(Problem problem) =>
+        problem is { IsUnreachable: true } or { RemoteStatus: 408 or 429 or >= 500 };
 
     // An agency's stream brings kills, which must not wait for hours because the night was quiet.
     private static TimeSpan? FindInterval(FeedSource source) =>

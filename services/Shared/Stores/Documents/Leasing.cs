@@ -28,7 +28,10 @@ public static class Leasing
         var (name, now) = (Guid.NewGuid().ToString("N"), time.Now());
         var stored = await records.ChangeAsync(
             id,
-            record => terms.Read(record).End > now ? record : terms.Write(record, name, now + terms.Duration),
+            record =>
+                StoredTimes.IsLeased(terms.Read(record).End, terms.Duration, now)
+                    ? record
+                    : terms.Write(record, name, now + terms.Duration),
             stopping
         );
         return stored is not null && terms.Read(stored).Holder == name
