@@ -27,6 +27,9 @@ public sealed record Medium : ExtensibleRecord
     /// <summary>True if the master is an animated WebP; null for a still.</summary>
     public bool? IsAnimated { get; init; }
 
+    /// <summary>True if a polled source brought it, so that no rendition is made in advance; otherwise null.</summary>
+    public bool? IsFromWire { get; init; }
+
     /// <summary>The parts of the original file that the master lacks; null if there are none.</summary>
     public IReadOnlyList<Omission>? Omissions { get; init; }
 }

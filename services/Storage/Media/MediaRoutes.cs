@@ -200,7 +200,9 @@ internal static class MediaRoutes
         if (await store.FindKilledAsync(id, cancellation) is not null)
             return PictureKill.Gone;
         await journal.SaveAsync(store, facts, master.ToArray(), cancellation);
-        renditionQueue.Add(facts);
+        // Most pictures of a wire are never viewed, and their renditions are several times their size.
+        if (facts.IsFromWire is not true)
+            renditionQueue.Add(facts);
         return TypedResults.NoContent();
     }
 

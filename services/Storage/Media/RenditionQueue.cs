@@ -7,7 +7,7 @@ namespace Broadsheet.Storage.Media;
 /// <summary>
 /// Creates the WebP and JPEG renditions of new pictures before they are requested. AVIF takes longer than both
 /// together, so it is created after the first request, which gets WebP instead. Renditions that found the queue full or
-/// were lost at a restart are created on their first request.
+/// were lost at a restart are created on their first request, like all those of a polled source.
 /// </summary>
 internal sealed partial class RenditionQueue(
     RenditionService renditions,

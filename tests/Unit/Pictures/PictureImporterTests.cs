@@ -111,7 +111,7 @@ public sealed class PictureImporterTests : IDisposable
     }
 
     [Fact(Timeout = 60_000)]
-    public async Task News_waits_a_while_for_the_renditions_of_its_lead_picture_and_an_archive_does_not()
+    public async Task News_waits_a_while_for_the_renditions_of_its_lead_picture_and_an_archive_or_a_wire_does_not()
     {
         network.Serve("/a.jpg", SamplePictures.Jpeg(800, 600));
         var requested = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -122,6 +122,7 @@ public sealed class PictureImporterTests : IDisposable
         };
         var news = CreateArticle("https://source.example/a.jpg") with { FirstPublished = time.GetUtcNow() };
         await attacher.AttachPicturesAsync(news with { FirstPublished = time.GetUtcNow().AddDays(-1) }, default);
+        await attacher.AttachPicturesAsync(news with { Source = Gazette }, default);
         Assert.False(requested.Task.IsCompleted);
 
         var attaching = attacher.AttachPicturesAsync(news, default);

@@ -28,6 +28,11 @@ public static class ImageNormalizer
 
     private const int FocusImageEdge = 128;
 
+    // A master that is much larger than its download only preserves the download's artefacts.
+    private const double MaxWireGrowth = 1.35;
+
+    private static readonly int[] WireQualities = [90, 85, 80, 75];
+
     /// <summary>The id of a picture. It depends only on the bytes and the focal point.</summary>
     public static string GetId(ReadOnlySpan<byte> content, FocalPoint? focus)
     {
@@ -50,9 +55,15 @@ public static class ImageNormalizer
     /// <param name="focus">The focal point, if it is known.</param>
     /// <param name="mostPixels">Most pixels that are decoded, because a small file can unpack to a huge
     /// picture.</param>
-    public static Result<NormalizedImage> NormalizeImage(byte[] content, FocalPoint? focus, long mostPixels = MaxPixels)
+    /// <param name="isFromWire">Whether the master of a photograph should be about as small as the file.</param>
+    public static Result<NormalizedImage> NormalizeImage(
+        byte[] content,
+        FocalPoint? focus,
+        long mostPixels = MaxPixels,
+        bool isFromWire = false
+    )
     {
-        var still = CreateStill(content, focus, mostPixels);
+        var still = CreateStill(content, focus, mostPixels, isFromWire);
         if (!still.Ok)
             return still;
         var plan = PicturePlan.Create(content);
@@ -61,14 +72,19 @@ public static class ImageNormalizer
     }
 
     /// <summary>Like <see cref="NormalizeImage"/>, but only for the file's first picture.</summary>
-    public static Result<NormalizedImage> CreateStill(byte[] content, FocalPoint? focus, long mostPixels = MaxPixels)
+    public static Result<NormalizedImage> CreateStill(
+        byte[] content,
+        FocalPoint? focus,
+        long mostPixels = MaxPixels,
+        bool isFromWire = false
+    )
     {
         if (PictureFormat.CheckSupported(content) is { } refused)
             return refused;
         VipsSetup.Prepare();
         try
         {
-            return CheckSize(content, mostPixels) is { } problem ? problem : EncodeStill(content, focus);
+            return CheckSize(content, mostPixels) is { } problem ? problem : EncodeStill(content, focus, isFromWire);
         }
         catch (VipsException exception)
         {
@@ -100,7 +116,7 @@ public static class ImageNormalizer
         return null;
     }
 
-    private static Result<NormalizedImage> EncodeStill(byte[] content, FocalPoint? focus)
+    private static Result<NormalizedImage> EncodeStill(byte[] content, FocalPoint? focus, bool isFromWire)
     {
         using var thumbnail = SrgbDecoder.Decode(content, MaxEdge, MaxEdge);
         using var colours = thumbnail.Colourspace(Enums.Interpretation.Srgb);
@@ -114,6 +130,7 @@ public static class ImageNormalizer
             Width = opaque.Width,
             Height = opaque.Height,
             Focus = focus ?? FindFocus(opaque),
+            IsFromWire = isFromWire ? true : null,
             Colour = isClear ? null : DominantColour.Calculate(GetThumbnail(opaque)),
         };
         // JPEG, if there is no transparency. With colours at full resolution even text stays sharp, at a fraction of
@@ -125,7 +142,27 @@ public static class ImageNormalizer
                 subsampleMode: Enums.ForeignSubsample.Off,
                 keep: Enums.ForeignKeep.None
             );
+        // PNG and GIF are the formats of charts, whose text a lower quality would blur.
+        var isGraphic = content is [0x89, (byte)'P', ..] or [(byte)'G', (byte)'I', ..];
+        if (isFromWire && !isClear && !isGraphic)
+            master = Compress(opaque, master, content.Length * MaxWireGrowth);
         return new NormalizedImage(medium, master);
+    }
+
+    private static byte[] Compress(Image image, byte[] master, double maxBytes)
+    {
+        foreach (var quality in WireQualities)
+        {
+            if (master.Length <= maxBytes)
+                break;
+            master = image.JpegsaveBuffer(
+                q: quality,
+                optimizeCoding: true,
+                subsampleMode: Enums.ForeignSubsample.On,
+                keep: Enums.ForeignKeep.None
+            );
+        }
+        return master;
     }
 
     private static bool IsOpaque(Image image)

@@ -69,7 +69,9 @@ public sealed partial class PictureAttacher(
         var all = Task.WhenAll(downloads);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var lead =
-            tasks.Count > 0 && time.GetUtcNow() - article.FirstPublished < MaxAgeOfNews
+            tasks.Count > 0
+            && PictureImporter.IsByApi(article.Source)
+            && time.GetUtcNow() - article.FirstPublished < MaxAgeOfNews
                 ? PrepareLeadAsync(tasks[ListRequests(article).First().Key], ending.Token)
                 : Task.CompletedTask;
         await Task.WhenAny(Task.WhenAll(all, lead), Task.Delay(limits.Patience, time, ending.Token));

@@ -69,7 +69,7 @@ public sealed partial class PictureImporter(
     public static string GetParty(Source source) => IsByApi(source) ? "api " + source.Name : source.Id!;
 
     // Clients with a key may import whole archives.
-    private static bool IsByApi(Source source) => source.Id is null or "api";
+    internal static bool IsByApi(Source source) => source.Id is null or "api";
 
     /// <summary>Imports an uploaded picture.</summary>
     public Task<Result<Medium>> ImportAsync(byte[] content, FocalPoint? focus, CancellationToken cancellation) =>
@@ -137,7 +137,7 @@ public sealed partial class PictureImporter(
             return BudgetUsedUp();
         var started = time.GetTimestamp();
         var mostPixels = source is null ? ImageNormalizer.MaxPixels : limits.Megapixels * 1_000_000L;
-        var normalized = ImageNormalizer.NormalizeImage(content, focus, mostPixels);
+        var normalized = ImageNormalizer.NormalizeImage(content, focus, mostPixels, isFromWire: feed is not null);
         if (feed is not null)
             budget.Spend(feed.Id!, time.GetElapsedTime(started));
         return normalized;
