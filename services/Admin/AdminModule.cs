@@ -32,6 +32,7 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
     {
         builder.AddStorageClient();
         builder.AddModuleClient();
+        builder.Services.AddSingleton<ExpiryClient>();
 
         builder.Services.AddAdminStores(Manifest.Service);
         builder.Services.AddAdminBackup();

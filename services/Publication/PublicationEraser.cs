@@ -2,16 +2,48 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Library;
+using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication;
 
 /// <summary>Takes erased articles and deleted pictures out of fronts, static pages and the media library.</summary>
-internal sealed class PublicationEraser(FrontStore fronts, MediaLibrary library) : ModuleEraser
+internal sealed class PublicationEraser(
+    FrontStore fronts,
+    MediaLibrary library,
+    DocumentCollection<SiteRecordRow> rows,
+    DocumentCollection<MediaEntry> entries
+) : ModuleEraser
 {
+    private static readonly string[] KindsWithLinks =
+    [
+        SiteRecordKinds.Page,
+        SiteRecordKinds.Settings,
+        SiteRecordKinds.Sponsor,
+        SiteRecordKinds.Redirect,
+        SiteRecordKinds.RedirectPattern,
+    ];
+
+    public override async Task<IEnumerable<string>> FindKeptAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    )
+    {
+        var slots = (await fronts.ListAsync(cancellation)).SelectMany(front => front.ListSlots());
+        var records = await rows.ListAsync(new(SiteRecordRow.ByKind.In(KindsWithLinks)), cancellation);
+        var linked = records.SelectMany(row => ArticleMentions.ListIds(row.Value));
+        return linked.Concat(slots.Select(slot => slot.ArticleId).OfType<string>()).Intersect(articleIds);
+    }
+
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation) =>
         [
             .. await fronts.EraseAsync(erasure.ArticleIds, erasure.Media, cancellation),
-            .. await library.PrepareErasureAsync(erasure.ArticleIds, erasure.Media, cancellation),
+            // A picture that outlives an expired item keeps its caption and credit.
+            .. await library.PrepareErasureAsync(
+                erasure.IsExpiry ? [] : erasure.ArticleIds,
+                erasure.Media,
+                cancellation
+            ),
+            .. erasure.IsExpiry ? await ListOwnMediaAsync(erasure.Media, cancellation) : [],
         ];
 
     public override async Task<IEnumerable<string>> ListMediaAsync(
@@ -29,5 +61,12 @@ internal sealed class PublicationEraser(FrontStore fronts, MediaLibrary library)
         await fronts.RemovePictureAsync(id, null, cancellation);
         if (isDeleted)
             await library.RemoveAsync(id, cancellation);
+    }
+
+    // The files that somebody has uploaded, or has edited in the library.
+    private async Task<IEnumerable<string>> ListOwnMediaAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        var found = await entries.ListAsync(new(MediaEntry.ById.In(ids)), cancellation);
+        return found.Where(entry => entry.IsEdited || entry.Sections is null).Select(entry => entry.Id);
     }
 }

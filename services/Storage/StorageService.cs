@@ -169,6 +169,7 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         routes.MapDesk();
         routes.MapSiteExport();
         routes.MapErasure();
+        routes.MapExpiry();
         routes.MapRefiling();
         routes.MapLivePostEdits();
         routes.MapMedia();

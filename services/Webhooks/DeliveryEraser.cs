@@ -13,6 +13,9 @@ internal sealed class DeliveryEraser(
     // The message about the erasure itself has no words, and stays until it is delivered.
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
+        // Partners still get the messages that are under way.
+        if (erasure.IsExpiry)
+            return [];
         foreach (var subscriber in await subscribers.ScanAsync(cancellation))
         foreach (var own in erasure.ArticleIds.Select(id => new MessageSubject(id, null, Erasure.Version)))
         foreach (var prefix in new[] { own.ArticlePrefix, own.PostsPrefix })

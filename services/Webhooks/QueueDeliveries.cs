@@ -38,7 +38,7 @@ internal sealed class QueueDeliveries(SubscriberStore store, IOptions<SiteOption
         IEnumerable<(Article Article, int? FirstPublicVersion)> versions
     ) =>
         versions
-            .Where(version => !version.Article.IsAsImported())
+            .Where(version => !version.Article.IsAsImported() && !version.Article.IsExpired())
             .Select(version =>
                 WebhookMessage.Create(webhook, version.Article, site.Value, time.Now(), version.FirstPublicVersion)
             )

@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Clients;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 

@@ -1,3 +1,4 @@
+using Broadsheet.Clients;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 

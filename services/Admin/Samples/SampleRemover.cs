@@ -1,4 +1,5 @@
 using Broadsheet.Admin.Removals;
+using Broadsheet.Clients;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;

@@ -18,8 +18,23 @@ internal sealed class CommentEraser(
     [FromKeyedServices(AudienceService.Name)] SqliteDatabase? sqlite = null
 ) : ModuleEraser
 {
+    public override async Task<IEnumerable<string>> FindKeptAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    )
+    {
+        var kept = new List<string>();
+        foreach (var id in articleIds)
+            if (await comments.CountAsync(new(Comment.ByArticleId.Is(id)), cancellation) > 0)
+                kept.Add(id);
+        return kept;
+    }
+
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
+        // An item with comments does not expire, and a marker for each of the others would stay for ever.
+        if (erasure.IsExpiry)
+            return [];
         foreach (var id in erasure.ArticleIds)
             await threads.ChangeAsync(id, thread => thread with { Erased = time.Now(), FeaturedIds = [] });
         await RemoveAsync(erasure.ArticleIds, cancellation);

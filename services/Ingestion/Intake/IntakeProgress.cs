@@ -54,7 +54,8 @@ internal sealed class IntakeProgress(
             StoredAt = tombstone.Stored,
         };
         await acceptances.RecordAsync(receipt, CancellationToken.None);
-        await acceptances.Journal.NoteRemovalAsync(IngestionBackup.ReceiptsPart, CancellationToken.None);
+        if (!tombstone.Article.IsExpired())
+            await acceptances.Journal.NoteRemovalAsync(IngestionBackup.ReceiptsPart, CancellationToken.None);
     }
 
     public IReadOnlyList<string>? ListSamples(bool isRemoval)

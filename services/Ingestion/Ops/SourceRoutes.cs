@@ -4,7 +4,9 @@ using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Formats;
+using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
+using Broadsheet.Ingestion.Sources.Retention;
 
 namespace Broadsheet.Ingestion.Ops;
 
@@ -29,6 +31,7 @@ internal static class SourceRoutes
         pages.MapGet("/sources/{id}", (string id, OpsRequest request, SourceService sources) =>
             ShowAsync(id, request, sources, null)
         );
+        pages.MapPost("/sources/{id}/retention", SetRetentionAsync);
         pages.MapPost("/sources/{id}/{action}", ApplyAsync);
     }
 
@@ -126,6 +129,34 @@ internal static class SourceRoutes
             var changed = await sources.ChangeAsync(id, ReadSettings(request), cancellation);
             return (changed.Value?.Note is null ? "changed" : "moved", changed.Problem);
         }
+    }
+
+    // A retention is saved only from the page that shows its effect.
+    private static async Task<IResult> SetRetentionAsync(
+        string id,
+        OpsRequest request,
+        SourceService sources,
+        ItemExpiry expiry
+    )
+    {
+        var days = ReadNumber(request.Form["days"]);
+        if (days is < 1 or > FeedSource.MaxRetentionDays)
+        {
+            var invalid = new Problem(request.Page["retention.invalid", FeedSource.MaxRetentionDays]);
+            return await ShowAsync(id, request, sources, invalid);
+        }
+        if (days is null || request.Form["confirmed"] == "yes")
+        {
+            var saved = await sources.SetRetentionAsync(id, days, request.Aborted);
+            return saved.Ok
+                ? request.Finish($"sources/{id}", "source.changed", saved.Value.Name)
+                : await ListAsync(request, sources, saved.Problem);
+        }
+        var source = await sources.FindAsync(id, request.Aborted);
+        var preview = await expiry.PreviewAsync(id, days.Value, request.Aborted);
+        return source.Ok && preview.Ok
+            ? request.Show(source.Value.Name, page => RetentionView.Preview(page, source.Value, preview.Value))
+            : await ShowAsync(id, request, sources, preview.Problem);
     }
 
     private static SourceSettings ReadSettings(OpsRequest request)

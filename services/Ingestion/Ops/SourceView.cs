@@ -43,6 +43,7 @@ internal static partial class SourceView
             {Notes(page, "sources.pictures", source.PicturesLeftOut)}
             {Notes(page, "sources.moves", source.Moves)}
             {page.Form(path + "/change", "card", Settings(page, source))}
+            {RetentionView.Setting(page, source)}
             """
         );
     }

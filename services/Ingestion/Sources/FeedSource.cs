@@ -7,6 +7,8 @@ namespace Broadsheet.Ingestion.Sources;
 /// <summary>A source that is polled: its settings and its state.</summary>
 internal sealed record FeedSource : ExtensibleRecord
 {
+    public const int MaxRetentionDays = 36_500;
+
     /// <summary>12 hexadecimal characters, a hash of the first address of the source.</summary>
     public required string Id { get; init; }
 
@@ -46,6 +48,9 @@ internal sealed record FeedSource : ExtensibleRecord
 
     /// <summary>Whether the text of an item is fetched from its page if the feed has only a part of it.</summary>
     public bool FullContent { get; init; }
+
+    /// <summary>Days after their last change for which its unused items are kept; null for ever.</summary>
+    public int? RetentionDays { get; init; }
 
     /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null for the default.</summary>
     public string? Policy { get; init; }

@@ -5,6 +5,7 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
+using Broadsheet.Ingestion.Sources.Retention;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Microsoft.Extensions.Options;
 
@@ -33,6 +34,7 @@ internal static class SourceRegistration
         builder.Services.AddSingleton<Discovery>();
         builder.Services.AddSingleton<SourceService>();
         builder.Services.AddJob<PollWorker>();
+        builder.Services.AddJob<ItemExpiry>();
         builder.Services.AddJob<SourceClockCheck>();
         builder.AddWarning("source clock", services => services.GetRequiredService<SourceClockCheck>().Warning);
     }

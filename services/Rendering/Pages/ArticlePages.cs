@@ -67,7 +67,7 @@ internal sealed class ArticlePages(
                     ? await messages.GoneAsync(original, cancellation)
                     : PageResponse.Redirect(original.Path!, permanent: false)
                 : await messages.NotFoundAsync(Publication.First, cancellation),
-            { Version: Erasure.Version, Kill: null } => await messages.NotFoundAsync(Publication.First, cancellation),
+            var sample when sample.IsForgotten() => await messages.NotFoundAsync(Publication.First, cancellation),
             { Status: ArticleStatus.Withdrawn } article => await messages.GoneAsync(article, cancellation),
             var article => PageResponse.Redirect(article.Path!, permanent: false) with { Article = article },
         };

@@ -48,7 +48,11 @@ internal sealed class MessagePages(
             article.Kill?.Kind == KillKind.Legal
                 ? StatusCodes.Status451UnavailableForLegalReasons
                 : StatusCodes.Status410Gone,
-            strings => (strings.GoneTitle, article.Kill?.Note ?? strings.GoneText)
+            // An expired item was not retracted.
+            strings =>
+                article.IsExpired()
+                    ? (strings.MissingTitle, strings.MissingText)
+                    : (strings.GoneTitle, article.Kill?.Note ?? strings.GoneText)
         ) with
         {
             Article = article,

@@ -33,6 +33,8 @@ internal static class ListNames
     {
         if (article.IsForgotten())
             return [];
+        if (article.IsExpired())
+            return [.. article.AlsoAs.Select(MergedCopy)];
         var edition = SectionAddresses.EditionOf(article);
         if (article.IsErased())
             return [Withdrawn(Edition(edition)), .. article.AlsoAs.Select(MergedCopy)];

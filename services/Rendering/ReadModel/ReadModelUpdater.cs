@@ -93,7 +93,7 @@ internal sealed partial class ReadModelUpdater
             return;
         var hasNewSection = await HasNewSectionAsync(complete, cancellation);
         var stored = await model.StoreAsync(complete.ConvertAll(DateWithdrawal), cancellation, rewrite: !receipts);
-        var erased = stored.Where(version => version.Article.IsErased()).ToList();
+        var erased = stored.Where(version => version.Article.IsErased() && !version.Article.IsExpired()).ToList();
         foreach (var version in erased)
             await model.DeletePostsAsync(version.Article.Id, cancellation);
         var now = time.Now();
@@ -112,11 +112,12 @@ internal sealed partial class ReadModelUpdater
                 .OfType<PageChange>()
             : [];
         var changed = PageTags.GetChanges(stored, now);
+        var changesNavigation = hasNewSection || erased.Count > 0 || await HasExpiredSectionAsync(stored, cancellation);
         var pages = bus.PublishCancellableAsync(
             changed with
             {
                 // An erased article may have been the last one of its section.
-                Tags = hasNewSection || erased.Count > 0 ? [.. changed.Tags, PageTags.Navigation] : changed.Tags,
+                Tags = changesNavigation ? [.. changed.Tags, PageTags.Navigation] : changed.Tags,
                 Changes = [.. changes],
                 Withdrawn = receipts ? WithdrawnVersion.Find(stored.Select(version => version.Article)) : [],
             },
@@ -126,6 +127,16 @@ internal sealed partial class ReadModelUpdater
         await (waitForEvents?.Invoke(publishing) ?? publishing);
         foreach (var version in complete)
             SiteMetrics.RecordNewest("pages", version.StoredAt);
+    }
+
+    // Every page has the navigation, and thousands of items may expire in a day.
+    private async Task<bool> HasExpiredSectionAsync(IReadOnlyList<StoredVersion> stored, CancellationToken cancellation)
+    {
+        var lists = stored.Where(version => version.Article.IsExpired()).SelectMany(version => version.ListsBefore);
+        foreach (var section in lists.Where(ListNames.IsSection).Distinct())
+            if (await model.ListArticlesAsync(section, 0, 1, bodies: false, cancellation) is [])
+                return true;
+        return false;
     }
 
     // A withdrawn article is listed only as a deletion mark, which is dated and sorted by the withdrawal.

@@ -13,4 +13,10 @@ public sealed record DraftErasure(IReadOnlyList<string> ArticleIds, IReadOnlyLis
 
     /// <summary>The endpoint beside it that takes ids of articles, and returns those with unpublished edits.</summary>
     public const string EditedPath = "/edited";
+
+    /// <summary>The endpoint beside it that takes ids of articles, and returns those that must not expire.</summary>
+    public const string KeptPath = "/kept";
+
+    /// <summary>Whether the articles are only old, so that their words need not vanish from other records.</summary>
+    public bool IsExpiry { get; init; }
 }

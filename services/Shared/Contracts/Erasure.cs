@@ -15,7 +15,14 @@ public static class Erasure
     public static bool IsErased(this Article article) => article.Version == Version;
 
     /// <summary>Whether the article is the tombstone of a sample, of which nothing shall tell.</summary>
-    public static bool IsForgotten(this Article article) => article.IsErased() && article.Kill is null;
+    public static bool IsForgotten(this Article article) =>
+        article.IsErased() && article is { Kill: null, Expires: null };
+
+    /// <summary>
+    /// Whether the article is the tombstone of an item that its source's retention has deleted. Its URLs are gone, but
+    /// partners are not told, because nothing was wrong with it.
+    /// </summary>
+    public static bool IsExpired(this Article article) => article.IsErased() && article.Expires is not null;
 
     /// <summary>The tombstone of an article. Its fields are those that consumers of events require.</summary>
     public static Article CreateTombstone(string id, DateTimeOffset now) =>

@@ -87,5 +87,11 @@ internal abstract record ArticleCommand
 
         /// <summary>The tombstone of a killed article in a backup, which holds whatever state the site has.</summary>
         public StoredArticle? Restored { get; init; }
+
+        /// <summary>For an expiry, the <see cref="ExpiryQuery.Cutoffs"/> by which the article must be old.</summary>
+        public IReadOnlyDictionary<string, DateTimeOffset>? Cutoffs { get; init; }
+
+        /// <summary>The expiry that a backup has for the article.</summary>
+        public ExpiredItem? RestoredExpiry { get; init; }
     }
 }

@@ -71,6 +71,45 @@ internal sealed class ArticleEraser(
         );
     }
 
+    /// <summary>Deletes an old item of a source. Status 409: it has a reason to stay.</summary>
+    public async Task<Result<StoredArticle>> ExpireAsync(string id, ExpiryOrder order, CancellationToken cancellation)
+    {
+        var command = new ArticleCommand.Erase(id, await ListMediaAsync(id, cancellation)) { Cutoffs = order.Cutoffs };
+        // Also before the write, because a crash may come between the two.
+        await journal.NoteRemovalAsync(BackupPartNames.Erased, cancellation);
+        return await EraseAsync(command, order.KeptMedia, cancellation);
+    }
+
+    /// <summary>
+    /// Writes the tombstone of an item that a backup lists as expired. Pictures that the restore has brought are left
+    /// to a later run of the expiry, because articles that are not restored yet may use them.
+    /// </summary>
+    public async Task RestoreExpiredAsync(string id, ExpiredItem item, CancellationToken cancellation)
+    {
+        var current = await store.FindAsync(id, cancellation);
+        if (current is not null && current.Id != id)
+            return;
+        var left = new List<string>();
+        foreach (var mediumId in item.Media.Union(await ListMediaAsync(id, cancellation)))
+            if (await media.FindAsync(mediumId, cancellation) is not null)
+                left.Add(mediumId);
+
+        if (current?.Article.IsExpired() != true)
+            await editor.ExecuteAsync(id, new ArticleCommand.Erase(id, left) { RestoredExpiry = item }, cancellation);
+        else if (left.Count > 0)
+            await store.SaveAsync(
+                current with
+                {
+                    MediaToErase = left,
+                    StoredAt = time.Now(),
+                    Revision = current.Revision + 1,
+                },
+                current,
+                cancellation
+            );
+        await journal.NoteRemovalAsync(BackupPartNames.Erased, cancellation);
+    }
+
     private async Task<Result<StoredArticle>> EraseAsync(
         ArticleCommand.Erase command,
         IReadOnlyList<string> keptMedia,
@@ -88,9 +127,10 @@ internal sealed class ArticleEraser(
         while (tombstone.MediaToErase is { } mediumIds)
         {
             await posts.DeleteAllAsync(id, cancellation);
-            await store.DeleteHistoryAsync(id, keepsClaims: tombstone.Article.Kill is not null, cancellation);
-            await DeleteUnusedAsync([.. mediumIds.Except(keptMedia)], tombstone.Article.Kill is not null, cancellation);
-            foreach (var part in ErasedParts)
+            await store.DeleteHistoryAsync(id, keepsClaims: !tombstone.Article.IsForgotten(), cancellation);
+            await DeleteUnusedAsync([.. mediumIds.Except(keptMedia)], !tombstone.Article.IsForgotten(), cancellation);
+            // An expired item may stay in backups until their next full run, or every night would need one.
+            foreach (var part in tombstone.Article.IsExpired() ? [BackupPartNames.Erased] : ErasedParts)
                 await journal.NoteRemovalAsync(part, cancellation);
             // Read again, because the announcement may have changed the revision.
             tombstone = (await store.FindAsync(id, cancellation))!;

@@ -102,7 +102,7 @@ internal static class ArticleExport
             // An article under embargo is stored again when the embargo ends, and appears then.
             if (
                 !stored.WasPublic
-                || (isMark && (livePosts is not null || stored.Article.IsForgotten()))
+                || (isMark && (livePosts is not null || stored.Article.IsForgotten() || stored.Article.IsExpired()))
                 || !SectionLimit.Includes(sections, stored.Article)
             )
                 return;

@@ -42,7 +42,7 @@ internal static class ErasureRoutes
         await editor.FindAsync(id, cancellation) switch
         {
             null => ArticleHistory.NotFound(id),
-            var sample when sample.Article.IsForgotten() => ArticleHistory.NotFound(id),
+            { Article: { Version: Erasure.Version, Kill: null } } => ArticleHistory.NotFound(id),
             { Article.Kill: null } => DeskRoutes.ToResult(Tombstones.DescribeNotKilled(id)),
             var killed => TypedResults.Ok(
                 new ErasureScope(

@@ -37,7 +37,7 @@ internal static class SiteExportRoutes
 
         var page = await store.FindStoredAfterAsync(cursor.StoredAt, cursor.Id, PageSize, cancellation);
         var articles = new List<ExportedArticle>();
-        foreach (var stored in page.Where(stored => !stored.Article.IsForgotten()))
+        foreach (var stored in page.Where(stored => !stored.Article.IsForgotten() && !stored.Article.IsExpired()))
         {
             var current = await editor.UpgradeAsync(stored, cancellation);
             articles.Add(await DescribeAsync(current, store, posts, time.Now(), cancellation));

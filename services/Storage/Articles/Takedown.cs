@@ -14,6 +14,9 @@ internal static class Takedown
     public static PagesChanged? CreateEvent(StoredArticle stored, StoredArticle? before)
     {
         var article = stored.Article;
+        // An expiry can wait for Rendering, which drops only the pages that had the item.
+        if (article.IsExpired())
+            return null;
         if (article.Status == ArticleStatus.Withdrawn)
         {
             string[] all = [.. ArticleTag.ListAll(article.Id), ArticleTag.Any];

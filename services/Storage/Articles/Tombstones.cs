@@ -22,6 +22,8 @@ internal static class Tombstones
             MediaToErase = erase.Media,
             Revision = (current?.Revision ?? 0) + 1,
         };
+        if (erase is not { Cutoffs: null, RestoredExpiry: null })
+            return Expire(bare, current, erase);
         if (!erase.KeepsKill)
             return bare;
         if ((erase.Restored ?? current) is not { Article.Kill: { } kill } killed)
@@ -44,6 +46,37 @@ internal static class Tombstones
             FirstPublicVersion = killed.WasPublic || current?.WasPublic == true ? 1 : 0,
             ChangedBy = erase.By,
             ErasedMedia = [.. erase.Media.Union(killed.ErasedMedia ?? [])],
+        };
+    }
+
+    private static Result<StoredArticle> Expire(StoredArticle bare, StoredArticle? current, ArticleCommand.Erase erase)
+    {
+        var now = bare.StoredAt;
+        var mayExpire = erase.Cutoffs is { } cutoffs
+            ? current is not null && ExpiryRules.MayExpire(current, cutoffs, now)
+            : current is null || !ExpiryRules.IsHandledByDesk(current);
+        if (!mayExpire)
+            return new Problem($"Article {erase.Id} has a reason to stay.", 409);
+
+        var item = erase.RestoredExpiry ?? ExpiredItem.From(current!);
+        return bare with
+        {
+            Article = bare.Article with
+            {
+                Expires = now,
+                Language = item.Language,
+                Edition = item.Edition,
+                AlsoAs = item.Copies,
+            },
+            // Without it, the time of expiry would be due for ever.
+            StatusBeforeOrder = ArticleStatus.Withdrawn,
+            Others =
+            [
+                .. item.Copies.Select(id => new SourceCopy(Erasure.CreateTombstone(id, now), bare.Newest, false)),
+            ],
+            FirstPublicVersion = item.WasPublic || current?.WasPublic == true ? 1 : 0,
+            ErasedMedia = [.. erase.Media.Union(item.Media)],
+            MediaToErase = current is null && erase.Media is [] ? null : erase.Media,
         };
     }
 }

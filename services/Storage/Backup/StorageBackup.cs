@@ -50,9 +50,15 @@ internal static class StorageBackup
                     .GetRequiredService<IArticleStore>()
                     .ReadSubsetAsync(ArticleSubset.Withdrawn, DateTimeOffset.UnixEpoch, cancellation)
                     .Where(stored => stored.Article.IsErased())
-                    .Select(stored => new ErasedRecord(stored.Id, stored.Article.Kill is null ? null : stored)),
+                    .Select(stored => new ErasedRecord(
+                        stored.Id,
+                        stored.Article.Kill is null ? null : stored,
+                        stored.Article.IsExpired() ? ExpiredItem.From(stored) : null
+                    )),
             (provider, erased, cancellation) =>
-                provider.GetRequiredService<ArticleEraser>().RestoreAsync(erased.Id, erased.Killed, cancellation),
+                erased.Expired is { } item
+                    ? provider.GetRequiredService<ArticleEraser>().RestoreExpiredAsync(erased.Id, item, cancellation)
+                    : provider.GetRequiredService<ArticleEraser>().RestoreAsync(erased.Id, erased.Killed, cancellation),
             // Each erasure has the part read whole.
             changes: (_, provider) => new(GetJournal(provider), (_, _) => AsyncEnumerable.Empty<ErasedRecord>())
         );
@@ -219,5 +225,6 @@ internal static class StorageBackup
     /// </summary>
     /// <param name="Id">Id of the article.</param>
     /// <param name="Killed">Its tombstone if it was killed; null for a sample.</param>
-    internal sealed record ErasedRecord(string Id, StoredArticle? Killed);
+    /// <param name="Expired">Set if its source's retention has deleted it.</param>
+    internal sealed record ErasedRecord(string Id, StoredArticle? Killed, ExpiredItem? Expired = null);
 }

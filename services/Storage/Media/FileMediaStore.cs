@@ -78,8 +78,9 @@ internal sealed class FileMediaStore(string folder) : ILocalMediaStore
 
     public Task DeleteAsync(string id, CancellationToken cancellation)
     {
-        // The folder stays, because a rendition may be on its way into it. The medium ends with its first file.
+        // The medium ends with its first file.
         DeleteFiles(id, [MediumName, MasterName, .. ListFiles(id)]);
+        DeleteEmptyFolder(id);
         return Task.CompletedTask;
     }
 
@@ -88,15 +89,20 @@ internal sealed class FileMediaStore(string folder) : ILocalMediaStore
         // Also the temporary file of a kill stays.
         var others = ListFiles(id).Where(name => !name.StartsWith(KilledName, StringComparison.Ordinal));
         DeleteFiles(id, [MasterName, .. others.OrderBy(name => name == MediumName)]);
+        DeleteEmptyFolder(id);
+        return Task.CompletedTask;
+    }
+
+    private void DeleteEmptyFolder(string id)
+    {
         try
         {
             Directory.Delete(GetPath(id, ""));
         }
         catch (IOException)
         {
-            // It has the record of a kill, or another move was faster.
+            // It has the record of a kill or a new file, or another call was faster.
         }
-        return Task.CompletedTask;
     }
 
     public async Task KillAsync(KilledPicture killed, CancellationToken cancellation)

@@ -41,6 +41,9 @@ internal sealed record SourceReport
 
     public bool FullContent { get; init; }
 
+    /// <summary>Days after their last change for which its unused items are kept; null for ever.</summary>
+    public int? RetentionDays { get; init; }
+
     /// <summary>Its review policy.</summary>
     public string? Policy { get; init; }
 
@@ -135,6 +138,7 @@ internal sealed record SourceReport
             Priority = source.Priority,
             PollEveryMinutes = source.PollEvery is { } every ? (int)every.TotalMinutes : null,
             FullContent = source.FullContent,
+            RetentionDays = source.RetentionDays,
             Policy = source.Policy ?? SourcePolicy.ReviewDoubtful,
             Profile = source.Profile,
             HasCredentials = source.Credentials is not null,

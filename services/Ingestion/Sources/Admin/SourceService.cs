@@ -112,6 +112,10 @@ internal sealed class SourceService(
         return changed.Ok && dropsCredentials ? changed.Value with { Note = DroppedCredentials } : changed;
     }
 
+    /// <summary>Sets the days for which a source's items are kept; null for ever.</summary>
+    public Task<Result<SourceReport>> SetRetentionAsync(string id, int? days, CancellationToken cancellation) =>
+        ChangeAsync(id, source => source with { RetentionDays = days }, cancellation);
+
     /// <summary>Stops polling a source until it is resumed.</summary>
     public Task<Result<SourceReport>> PauseAsync(string id, CancellationToken cancellation) =>
         ChangeAsync(id, source => source with { Paused = true }, cancellation);

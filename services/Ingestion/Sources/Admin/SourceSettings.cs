@@ -49,6 +49,12 @@ internal sealed record SourceSettings
     public bool? FullContent { get; init; }
 
     /// <summary>
+    /// Days after their last change at which its unused items are deleted; 0 to keep them for ever, which is the
+    /// default. If left out, it stays the same.
+    /// </summary>
+    public int? RetentionDays { get; init; }
+
+    /// <summary>
     /// Review policy: <c>review-doubtful</c> (default), <c>review-all</c> or <c>explicit-only</c>. If left out, it
     /// stays the same.
     /// </summary>
@@ -85,6 +91,8 @@ internal sealed record SourceSettings
             return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.");
         if (PollEveryMinutes is < 1 or > 24 * 60)
             return new Problem("pollEveryMinutes: give a number between 1 and 1440, or leave it out.");
+        if (RetentionDays is < 0 or > FeedSource.MaxRetentionDays)
+            return new Problem($"retentionDays: give a number up to {FeedSource.MaxRetentionDays}, or 0 for ever.");
         if (Priority is < -5 or > 5)
             return new Problem("priority: give a whole number from -5 to 5.");
         if (
@@ -143,6 +151,7 @@ internal sealed record SourceSettings
             ],
             PollEvery = PollEveryMinutes is { } minutes ? TimeSpan.FromMinutes(minutes) : null,
             FullContent = FullContent == true,
+            RetentionDays = RetentionDays == 0 ? null : RetentionDays ?? source.RetentionDays,
             Policy = Choose(Policy, source.Policy),
             Profile = Choose(Profile, source.Profile),
             Credentials =

@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Sources.Retention;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -23,6 +24,15 @@ internal static class SourcesApi
             )
             .WithSummary("Read one source")
             .ProducesProblem(404);
+        api.MapGet(
+                "/sources/{id}/expiry",
+                async (string id, int? days, ItemExpiry expiry, CancellationToken cancellation) =>
+                    Answer(await expiry.PreviewAsync(id, days ?? 0, cancellation))
+            )
+            .WithSummary("Preview what a retention of some days would delete")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(503);
         api.MapPost("/sources", PostAsync)
             .Accepts<SourceSettings>("application/json")
             .WithSummary("Add a feed; without a name, discover the feed of a site")

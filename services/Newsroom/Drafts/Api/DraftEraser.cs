@@ -25,6 +25,19 @@ internal sealed class DraftEraser(
             .Select(draft => draft.ArticleId!)
             .Distinct();
 
+    // Storage knows the links of published drafts.
+    public override async Task<IEnumerable<string>> FindKeptAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    )
+    {
+        var kept = (await FindEditedAsync(articleIds, cancellation)).ToHashSet();
+        await foreach (var draft in drafts.ScanPagesAsync(cancellation))
+            if (draft.State != DraftState.Published)
+                kept.UnionWith(ArticleMentions.ListIds($"{draft.GetSourceId()} {draft.Article} {draft.Document}"));
+        return articleIds.Where(kept.Contains);
+    }
+
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)
     {
         var duplicates = await drafts.ListAsync(
@@ -38,14 +51,20 @@ internal sealed class DraftEraser(
             .. await drafts.ListAsync(DraftTranslator.SelectUnpublished(erasure.ArticleIds), cancellation),
             .. duplicates.Where(draft => draft.Version == 0),
         ];
+        // Somebody may have begun to write since the item was found unused.
+        if (erasure.IsExpiry)
+            erased.RemoveAll(draft => draft.State != DraftState.Published);
         // First, because only the drafts tell which entries are about them.
-        await audit.EraseSubjectsAsync(
-            [
-                .. erased.Select(draft => draft.GetUrl()),
-                .. erasure.ArticleIds.SelectMany(id => new[] { $"/newsroom/articles/{id}", $"/newsroom/live/{id}" }),
-            ],
-            cancellation
-        );
+        if (!erasure.IsExpiry)
+            await audit.EraseSubjectsAsync(
+                [
+                    .. erased.Select(draft => draft.GetUrl()),
+                    .. erasure.ArticleIds.SelectMany(id =>
+                        new[] { $"/newsroom/articles/{id}", $"/newsroom/live/{id}" }
+                    ),
+                ],
+                cancellation
+            );
         foreach (var draft in erased)
         {
             await saves.RemoveAsync(DraftStore.SelectSaves(draft.Id, 0, int.MaxValue), cancellation);

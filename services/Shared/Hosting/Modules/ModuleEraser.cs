@@ -20,6 +20,12 @@ public abstract class ModuleEraser
         CancellationToken cancellation
     ) => Task.FromResult<IEnumerable<string>>([]);
 
+    /// <summary>Finds those of a source's old items that the module needs, so that they must not expire.</summary>
+    public virtual Task<IEnumerable<string>> FindKeptAsync(
+        IReadOnlyList<string> articleIds,
+        CancellationToken cancellation
+    ) => FindEditedAsync(articleIds, cancellation);
+
     /// <summary>Stops using a picture, in a module beside Admin.</summary>
     /// <param name="id">Id of the picture.</param>
     /// <param name="isDeleted">Whether Storage has confirmed that it is gone.</param>

@@ -94,6 +94,13 @@ public static class ModuleHost
                 )
             )
             .ExcludeFromDescription();
+        routes
+            .MapPost(erasure + DraftErasure.KeptPath, (string[] ids, HttpContext context) =>
+                AskErasersAsync(context.RequestServices, manifest.Service, eraser =>
+                    eraser.FindKeptAsync(ids, context.RequestAborted)
+                )
+            )
+            .ExcludeFromDescription();
     }
 
     /// <summary>The erasers of a service's modules, and those that features have registered under its name.</summary>

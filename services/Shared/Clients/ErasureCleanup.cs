@@ -1,18 +1,18 @@
-using Broadsheet.Clients;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 
-namespace Broadsheet.Admin.Removals;
+namespace Broadsheet.Clients;
 
 /// <summary>
 /// Has every module delete its records of articles that no tombstone replaces. It runs before Storage erases the
 /// articles, so that an interrupted erasure still shows as unfinished.
 /// </summary>
-internal sealed class ErasureCleanup(
+public sealed class ErasureCleanup(
     ModuleCatalog modules,
     ModuleClient client,
+    ExpiryClient expiry,
     StorageClient storage,
     IServiceProvider services
 )
@@ -26,6 +26,13 @@ internal sealed class ErasureCleanup(
             eraser => eraser.FindEditedAsync(ids, cancellation)
         );
 
+    /// <summary>Finds the old items that any module needs. Fails if a service does not answer.</summary>
+    public Task<Result<string[]>> FindKeptAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+        AskAllAsync(
+            service => expiry.FindKeptAsync(service, ids, cancellation),
+            eraser => eraser.FindKeptAsync(ids, cancellation)
+        );
+
     /// <inheritdoc cref="ModuleEraser.ListMediaAsync"/>
     public async Task<string[]> ListMediaAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         [.. await ModuleHost.AskErasersAsync(services, Own, eraser => eraser.ListMediaAsync(ids, cancellation))];
@@ -34,11 +41,12 @@ internal sealed class ErasureCleanup(
     public Task<Result<string[]>> DeleteRecordsAsync(
         IReadOnlyList<string> ids,
         IReadOnlyList<string> media,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        bool isExpiry = false
     ) =>
         AskAllAsync(
-            service => client.EraseAsync(service, new(ids, media), cancellation),
-            eraser => eraser.EraseAsync(new(ids, media), cancellation)
+            service => client.EraseAsync(service, new(ids, media) { IsExpiry = isExpiry }, cancellation),
+            eraser => eraser.EraseAsync(new(ids, media) { IsExpiry = isExpiry }, cancellation)
         );
 
     /// <summary>Forgets the files that Storage no longer has. Returns a problem if it does not tell.</summary>

@@ -1,0 +1,76 @@
+using Broadsheet.Clients;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Ingestion.Sources.Retention;
+
+/// <summary>One pass over the archive. It collects the old items of sources, and the links that keep some.</summary>
+internal sealed class ExpiryScan(
+    IReadOnlyDictionary<string, DateTimeOffset> cutoffs,
+    ExpiryClient storage,
+    ErasureCleanup modules,
+    TimeProvider time
+)
+{
+    // Bounds the memory when a retention is first set for a large archive.
+    private const int MaxItems = 100_000;
+
+    private readonly HashSet<string> linked = [];
+    private DateTimeOffset readUntil = DateTimeOffset.UnixEpoch;
+
+    /// <summary>The old items, the oldest first.</summary>
+    public List<OldItem> Items { get; } = [];
+
+    /// <summary>Whether <see cref="Items"/> has all old items.</summary>
+    public bool IsComplete { get; private set; } = true;
+
+    /// <summary>Reads the archive, or as much of it as the time allows. Returns a problem if Storage is down.</summary>
+    public async Task<Problem?> ReadAsync(TimeSpan patience, CancellationToken cancellation)
+    {
+        var started = time.GetTimestamp();
+        var unkept = 0;
+        return await ReadChangesAsync(Collect, cancellation);
+
+        bool Collect(ExpiryPage page)
+        {
+            var hasTime = page.Next is null || time.GetElapsedTime(started) < patience;
+            IsComplete &= hasTime && unkept < MaxItems;
+            if (unkept < MaxItems)
+                Items.AddRange(page.Items);
+            unkept += page.Items.Count(item => !item.IsKept);
+            return hasTime;
+        }
+    }
+
+    /// <summary>Selects the items that nothing keeps at this moment. Fails if any service does not answer.</summary>
+    public async Task<Result<List<OldItem>>> SelectExpiringAsync(
+        IEnumerable<OldItem> items,
+        CancellationToken cancellation
+    )
+    {
+        if (await ReadChangesAsync(_ => true, cancellation) is { } problem)
+            return problem;
+        var unlinked = items.Where(item => !item.IsKept && !IsAmong(item, linked)).ToList();
+        var kept = await modules.FindKeptAsync([.. unlinked.SelectMany(item => item.Ids)], cancellation);
+        return kept.Then<List<OldItem>>(ids => unlinked.FindAll(item => !IsAmong(item, ids)));
+    }
+
+    // Nothing keeps the files of an item that has expired already.
+    private static bool IsAmong(OldItem item, ICollection<string> ids) =>
+        item.SourceIds.Count > 0 && item.Ids.Any(ids.Contains);
+
+    private async Task<Problem?> ReadChangesAsync(Func<ExpiryPage, bool> goesOn, CancellationToken cancellation)
+    {
+        var query = new ExpiryQuery(cutoffs, readUntil);
+        readUntil = time.Now() - StoredTimes.Tolerance;
+        while (true)
+        {
+            var page = await storage.ReadPageAsync(query, cancellation);
+            if (!page.Ok)
+                return page.Problem;
+            linked.UnionWith(page.Value.Linked);
+            if (!goesOn(page.Value) || page.Value.Next is null)
+                return null;
+            query = query with { Cursor = page.Value.Next };
+        }
+    }
+}
