@@ -1,10 +1,13 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>Recognises times that were stored while the clock was ahead. They must not outrank what is done now.</summary>
+/// <summary>Recognises times that were stored while the clock was ahead. They must not outrank a new act.</summary>
 public static class StoredTimes
 {
     /// <summary>The clocks of two processes may differ by this much.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(30);
+
+    // Some work moves the end of its lease to rest between two steps.
+    private static readonly TimeSpan LongestRest = TimeSpan.FromMinutes(5);
 
     /// <summary>Whether a time is later than any correct clock could have made it.</summary>
     public static bool IsAhead(DateTimeOffset? time, DateTimeOffset latest) => time - latest > Tolerance;
@@ -13,7 +16,7 @@ public static class StoredTimes
     public static bool Follows(DateTimeOffset act, DateTimeOffset? stored, DateTimeOffset now) =>
         stored is null || act > stored || (IsAhead(stored, now) && !IsAhead(act, now));
 
-    /// <summary>Whether a lease holds. One that ends later than its duration allows does not.</summary>
+    /// <summary>Whether a lease holds. One that ends much later than its duration allows does not.</summary>
     public static bool IsLeased(DateTimeOffset? end, TimeSpan duration, DateTimeOffset now) =>
-        end > now && !IsAhead(end, now + duration);
+        end > now && end - now < duration + LongestRest;
 }

@@ -2,7 +2,7 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Storage.Articles;
 
-/// <summary>Storage's part of the decision which items of a source expire. Other modules have reasons of their own.</summary>
+/// <summary>Storage's part of the decision which items of a source expire. Other modules have their own.</summary>
 internal static class ExpiryRules
 {
     // A restore must have brought back all articles and drafts before a picture counts as unused.

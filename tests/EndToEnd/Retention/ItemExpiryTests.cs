@@ -87,7 +87,7 @@ public sealed class ItemExpiryTests
 
         await AssertGoneAsync(site);
         Assert.Equal([(1, "article.published")], partner.List(id));
-        foreach (var list in new[] { "/", "/feed.xml", "/atom.xml", "/api/articles/export", "/api/search?q=plain" })
+        foreach (var list in new[] { "/", "/feed.xml", "/feed.atom", "/api/export", "/api/search?q=plain" })
             Assert.DoesNotContain(id, await host.GetAsync(list));
         Assert.Contains("(incremental)", await host.RunAsync(0, "backup", backup));
         await host.RunAsync(0, "backup", "verify", backup);
@@ -120,12 +120,12 @@ public sealed class ItemExpiryTests
         var id = await wire.AddAsync("plain");
         await wire.SetRetentionAsync(1);
 
-        await site.GetProgram("Newsroom").StopAsync();
+        await site.GetProgram("newsroom").StopAsync();
         await site.AdvanceAsync(Day);
         Assert.Equal(503, (await ApiCall.SendAsync(site, $"GET {wire.Url}/expiry?days=1")).Status);
         Assert.NotNull(await site.GetArticlePageAsync(id));
 
-        await site.GetProgram("Newsroom").StartAsync();
+        await site.GetProgram("newsroom").StartAsync();
         await site.AdvanceAsync(Day);
         Assert.Equal(410, await ApiCall.GetStatusAsync(site, "/articles/" + id));
     }

@@ -102,7 +102,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
             announcer,
             bus
         );
-        Orders = new ExecuteOrder(store, Editor, duplicates, bus);
+        Orders = new ExecuteOrder(store, Editor, duplicates, bus, Time);
         sweep = new AnnouncementSweep(store, announcer, Editor, options, Time, NullLogger<AnnouncementSweep>.Instance);
     }
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Text;
 
@@ -15,7 +14,6 @@ namespace Broadsheet.Ingestion.Sources.Agencies;
 /// <param name="Time">Time of this version.</param>
 /// <param name="Json">The item as a JSON object.</param>
 internal sealed record AgencyItem(string? Id, string Key, string Label, DateTimeOffset? Time, string Json)
-    : ExtensibleRecord
 {
     private const string ReceiptField = "_wireq_receipt";
 
