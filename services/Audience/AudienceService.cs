@@ -90,7 +90,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
-        new MailFileEraser(services.GetRequiredService<MailFolder>());
+        ActivatorUtilities.CreateInstance<MailFileEraser>(services);
 
     internal static void AddCollections(IServiceCollection services)
     {

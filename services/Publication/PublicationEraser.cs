@@ -63,10 +63,13 @@ internal sealed class PublicationEraser(
             await library.RemoveAsync(id, cancellation);
     }
 
-    // The files that somebody has uploaded, or has edited in the library.
+    // The files that somebody has uploaded, or has edited in the library. The picture of an expired item that a
+    // restore has brought looks like an upload, but no article mentions it.
     private async Task<IEnumerable<string>> ListOwnMediaAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
     {
         var found = await entries.ListAsync(new(MediaEntry.ById.In(ids)), cancellation);
-        return found.Where(entry => entry.IsEdited || entry.Sections is null).Select(entry => entry.Id);
+        return found
+            .Where(entry => entry.IsEdited || entry is { Sections: null, Mentions: [_, ..] })
+            .Select(entry => entry.Id);
     }
 }

@@ -3,6 +3,7 @@ namespace Broadsheet.Storage.Articles;
 /// <summary>A set of articles that the stores have an index for.</summary>
 internal enum ArticleSubset
 {
+    /// <summary>All but tombstones, of which a wire with a retention leaves millions.</summary>
     All,
 
     /// <summary>Articles whose embargo has not ended.</summary>
@@ -12,7 +13,7 @@ internal enum ArticleSubset
     Withdrawn,
     Killed,
 
-    /// <summary>Articles that are stored as withdrawn, without the killed ones.</summary>
+    /// <summary>Articles that are stored as withdrawn, without the killed and erased ones.</summary>
     WithdrawnUnkilled,
 
     /// <summary>Withdrawn articles of an earlier release, which <see cref="ArticleUpgrade"/> may kill.</summary>

@@ -28,7 +28,15 @@ internal static class ExpiryRoutes
         if (at.IsInPosts)
             return await ReadPostsAsync(at, posts, cancellation);
 
-        var page = await store.FindStoredAfterAsync(at.StoredAt, at.Id, PageSize, cancellation);
+        var page = query.IncludesExpired
+            ? await store.FindStoredAfterAsync(at.StoredAt, at.Id, PageSize, cancellation)
+            : await store.ListAsync(
+                ArticleSubset.All,
+                new(at.StoredAt, at.Id, false),
+                PageSize,
+                time.Now(),
+                cancellation
+            );
         var next = page.Count < PageSize ? start with { IsInPosts = true } : new(false, page[^1].StoredAt, page[^1].Id);
         return new(
             [.. page.Select(stored => ExpiryRules.DescribeOld(stored, query.Cutoffs, time.Now())).OfType<OldItem>()],

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using MongoDB.Bson;
 using MongoDB.Driver;
 
@@ -12,8 +13,12 @@ internal static class MongoArticleSubsets
     private const string ByTime = "{ storedAt: 1, _id: 1 }";
     private const string Withdrawn = "{ 'article.status': 'Withdrawn' }";
 
+    private static readonly string Unerased = $"'article.version': {{ $lt: {Erasure.Version} }}";
+    private static readonly string Unpublished = $"{{ 'article.status': 'Withdrawn', {Unerased} }}";
+
     private static readonly Dictionary<ArticleSubset, (string Name, string Keys, string Condition)> Indexes = new()
     {
+        [ArticleSubset.All] = ("unerased", ByTime, $"{{ {Unerased} }}"),
         [ArticleSubset.Embargoed] = (
             "embargoed",
             "{ 'article.embargo': 1 }",
@@ -21,7 +26,11 @@ internal static class MongoArticleSubsets
         ),
         [ArticleSubset.Withdrawn] = ("withdrawn", ByTime, Withdrawn),
         [ArticleSubset.Killed] = ("killed", ByTime, "{ 'article.kill': { $exists: true } }"),
-        [ArticleSubset.WithdrawnUnkilled] = ("unkilled", "{ 'article.kill.kind': 1, storedAt: 1, _id: 1 }", Withdrawn),
+        [ArticleSubset.WithdrawnUnkilled] = (
+            "unpublished",
+            "{ 'article.kill.kind': 1, storedAt: 1, _id: 1 }",
+            Unpublished
+        ),
         [ArticleSubset.Unmigrated] = ("unmigrated", "{ firstPublicVersion: 1, storedAt: 1, _id: 1 }", Withdrawn),
         [ArticleSubset.WithProposals] = ("withProposals", ByTime, "{ 'others.isProposal': true }"),
         [ArticleSubset.WithPlans] = ("withPlans", ByTime, "{ 'plans.time': { $exists: true } }"),
@@ -41,10 +50,9 @@ internal static class MongoArticleSubsets
     {
         var filter = subset switch
         {
-            ArticleSubset.All => [],
             ArticleSubset.Pinned => Compare("article.pin", "$gt", 0),
             ArticleSubset.Embargoed => Compare("article.embargo", "$gt", now.UtcDateTime),
-            ArticleSubset.WithdrawnUnkilled => BsonDocument.Parse(Withdrawn).Add("article.kill.kind", BsonNull.Value),
+            ArticleSubset.WithdrawnUnkilled => BsonDocument.Parse(Unpublished).Add("article.kill.kind", BsonNull.Value),
             ArticleSubset.Unmigrated => BsonDocument.Parse(Withdrawn).Add("firstPublicVersion", BsonNull.Value),
             _ => BsonDocument.Parse(Indexes[subset].Condition),
         };

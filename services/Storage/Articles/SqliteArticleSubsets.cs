@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>
@@ -10,15 +12,18 @@ internal static class SqliteArticleSubsets
     private const string Embargo = "unixepoch(json_extract(json, '$.article.embargo'))";
     private const string Withdrawn = "json_extract(json, '$.article.status') = 'Withdrawn'";
 
+    private static readonly string Unerased = $"version < {Erasure.Version}";
+
     private static readonly Dictionary<ArticleSubset, (string Name, string Columns, string Condition)> Indexes = new()
     {
+        [ArticleSubset.All] = ("articles_unerased", ByTime, Unerased),
         [ArticleSubset.Embargoed] = ("articles_embargoed", Embargo, $"{Embargo} IS NOT NULL"),
         [ArticleSubset.Withdrawn] = ("articles_withdrawn", ByTime, Withdrawn),
         [ArticleSubset.Killed] = ("articles_killed", ByTime, "json_extract(json, '$.article.kill') IS NOT NULL"),
         [ArticleSubset.WithdrawnUnkilled] = (
-            "articles_unkilled",
+            "articles_unpublished",
             ByTime,
-            $"{Withdrawn} AND json_extract(json, '$.article.kill') IS NULL"
+            $"{Unerased} AND {Withdrawn} AND json_extract(json, '$.article.kill') IS NULL"
         ),
         [ArticleSubset.Unmigrated] = (
             "articles_unmigrated",
@@ -51,7 +56,6 @@ internal static class SqliteArticleSubsets
     {
         var (index, condition) = subset switch
         {
-            ArticleSubset.All => ("articles_by_time", "1"),
             ArticleSubset.Pinned => ("articles_pinned", "json_extract(json, '$.article.pin') IS NOT NULL"),
             ArticleSubset.Embargoed => (Indexes[subset].Name, $"{Embargo} >= $now"),
             _ => (Indexes[subset].Name, Indexes[subset].Condition),

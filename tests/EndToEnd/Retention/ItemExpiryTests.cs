@@ -76,6 +76,8 @@ public sealed class ItemExpiryTests
         var id = await wire.AddAsync("plain", 1);
         var path = await site.WaitForPathAsync(id);
         Assert.Contains(id, await site.GetTextAsync("/"));
+        if (store == "sqlite")
+            Assert.Empty(Directory.GetFiles(Path.Combine(site.Data, "media"), "*.webp", SearchOption.AllDirectories));
         Assert.Equal(200, await GetPictureStatusAsync(site, 1));
         var backup = TestEnvironment.CreateFolder("expiry-backup");
         await wire.SetRetentionAsync(1);

@@ -408,6 +408,18 @@ public abstract class ArticleStoreTests
     }
 
     [Fact]
+    public async Task The_lists_of_the_desk_read_no_tombstones()
+    {
+        const string Id = "aaaaaaaaaaaaaaaa";
+        await Store.SaveAsync(Tombstones.Create(null, new(Id, []), Noon).Value!, null, none);
+        var start = new ListPosition(default, "", IsNewestFirst: false);
+
+        Assert.Empty(await Store.ListAsync(ArticleSubset.All, start, 1, Noon, none));
+        Assert.Empty(await Store.ListAsync(ArticleSubset.WithdrawnUnkilled, start, 1, Noon, none));
+        Assert.Single(await Store.ListAsync(ArticleSubset.Withdrawn, start, 1, Noon, none));
+    }
+
+    [Fact]
     public async Task Each_subset_lists_its_own_articles_in_both_directions()
     {
         foreach (var stored in CreateSubsetSamples())

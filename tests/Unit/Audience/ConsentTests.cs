@@ -32,7 +32,7 @@ public sealed class ConsentTests
         var reader = choices
             .Split(", ")
             .Aggregate((Reader?)null, (known, text) =>
-                new ReaderEntry(Email, [Parse(text)]).Apply(known, "en", Start)
+                new ReaderEntry(Email, [Parse(text)]).Apply(known, "en", Start.AddYears(1))
             )!;
         Assert.Equal(newsletters, string.Join(' ', reader.ListNewsletters()));
     }

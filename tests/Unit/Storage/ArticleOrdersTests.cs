@@ -46,7 +46,11 @@ public sealed class ArticleOrdersTests
         Decisions.Receive(current, copy, Site, copy.ReceivedAt) ?? current!;
 
     private static StoredArticle Execute(StoredArticle current, ArticleOrdered order) =>
-        Decisions.Order(current, order, order.OrderedAt) ?? current;
+        Decisions.Order(
+            current,
+            order,
+            current.KillOrdered > order.OrderedAt ? current.KillOrdered.Value : order.OrderedAt
+        ) ?? current;
 
     [Fact]
     public void A_kill_survives_every_copy_until_it_is_revived()

@@ -25,7 +25,8 @@ public sealed class ClockJumpTests
             : null;
         var correction = CreateCopy("wire", 1, headline: "Corrected") with { Origin = origin };
 
-        var stored = ApplyCopies(CreateCopy("wire", 24) with { Origin = origin }, correction);
+        var ahead = ApplyCopies(CreateCopy("wire", 24) with { Origin = origin });
+        var stored = Decisions.Receive(ahead, correction, DefaultSite, correction.ReceivedAt)!;
 
         Assert.Equal("Corrected", stored.Article.Headline);
         Assert.Equal(correction.ReceivedAt, stored.Article.Updated);

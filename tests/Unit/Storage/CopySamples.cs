@@ -55,8 +55,13 @@ internal static class CopySamples
     public static StoredArticle ApplyCopies(params ArticleReceived[] copies)
     {
         StoredArticle? current = null;
+        var now = DateTimeOffset.MinValue;
         foreach (var copy in copies)
-            current = Decisions.Receive(current, copy, DefaultSite, copy.ReceivedAt) ?? current;
+        {
+            // A late copy does not turn Storage's clock back.
+            now = copy.ReceivedAt > now ? copy.ReceivedAt : now;
+            current = Decisions.Receive(current, copy, DefaultSite, now) ?? current;
+        }
         return current!;
     }
 

@@ -24,11 +24,11 @@ internal sealed class ExpiryScan(
     public bool IsComplete { get; private set; } = true;
 
     /// <summary>Reads the archive, or as much of it as the time allows. Returns a problem if Storage is down.</summary>
-    public async Task<Problem?> ReadAsync(TimeSpan patience, CancellationToken cancellation)
+    public async Task<Problem?> ReadAsync(TimeSpan patience, bool includesExpired, CancellationToken cancellation)
     {
         var started = time.GetTimestamp();
         var unkept = 0;
-        return await ReadChangesAsync(Collect, cancellation);
+        return await ReadChangesAsync(Collect, includesExpired, cancellation);
 
         bool Collect(ExpiryPage page)
         {
@@ -47,7 +47,7 @@ internal sealed class ExpiryScan(
         CancellationToken cancellation
     )
     {
-        if (await ReadChangesAsync(_ => true, cancellation) is { } problem)
+        if (await ReadChangesAsync(_ => true, includesExpired: false, cancellation) is { } problem)
             return problem;
         var unlinked = items.Where(item => !item.IsKept && !IsAmong(item, linked)).ToList();
         var kept = await modules.FindKeptAsync([.. unlinked.SelectMany(item => item.Ids)], cancellation);
@@ -58,9 +58,13 @@ internal sealed class ExpiryScan(
     private static bool IsAmong(OldItem item, ICollection<string> ids) =>
         item.SourceIds.Count > 0 && item.Ids.Any(ids.Contains);
 
-    private async Task<Problem?> ReadChangesAsync(Func<ExpiryPage, bool> goesOn, CancellationToken cancellation)
+    private async Task<Problem?> ReadChangesAsync(
+        Func<ExpiryPage, bool> goesOn,
+        bool includesExpired,
+        CancellationToken cancellation
+    )
     {
-        var query = new ExpiryQuery(cutoffs, readUntil);
+        var query = new ExpiryQuery(cutoffs, readUntil, includesExpired);
         readUntil = time.Now() - StoredTimes.Tolerance;
         while (true)
         {

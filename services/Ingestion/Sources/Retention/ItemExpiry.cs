@@ -3,7 +3,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
-using Broadsheet.Ingestion.Sources.Admin;
 
 namespace Broadsheet.Ingestion.Sources.Retention;
 
@@ -39,7 +38,7 @@ internal sealed partial class ItemExpiry(
         if (cutoffs.Count == 0)
             return;
         var scan = new ExpiryScan(cutoffs, storage, modules, time);
-        ThrowIfFailed(await scan.ReadAsync(TimeSpan.MaxValue, stopping));
+        ThrowIfFailed(await scan.ReadAsync(TimeSpan.MaxValue, includesExpired: true, stopping));
         var count = 0;
         foreach (var batch in scan.Items.Where(item => !item.IsKept).Chunk(BatchSize))
         {
@@ -61,11 +60,14 @@ internal sealed partial class ItemExpiry(
         if (days is < 1 or > FeedSource.MaxRetentionDays)
             return new Problem($"days: give a number from 1 to {FeedSource.MaxRetentionDays}.");
         if (await sources.FindAsync(sourceId, cancellation) is null)
-            return SourceService.SourceNotFound(sourceId);
+            return new Problem(
+                "There is no such source. GET /api/sources lists them all.",
+                StatusCodes.Status404NotFound
+            );
         var cutoffs = await ReadCutoffsAsync(cancellation);
         cutoffs[sourceId] = time.Now().AddDays(-days);
         var scan = new ExpiryScan(cutoffs, storage, modules, time);
-        if (await scan.ReadAsync(PreviewPatience, cancellation) is { } problem)
+        if (await scan.ReadAsync(PreviewPatience, includesExpired: false, cancellation) is { } problem)
             return problem;
 
         var started = time.GetTimestamp();
