@@ -131,7 +131,7 @@ public sealed class ModuleContractTests
         return memberId;
     }
 
-    private static int RunNotesService(string[] arguments) =>
+    internal static int RunNotesService(string[] arguments) =>
         Startup.Run(
             () =>
                 ProcessDefaults

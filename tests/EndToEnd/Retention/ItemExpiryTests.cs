@@ -2,6 +2,7 @@ using Broadsheet.Tests.EndToEnd.Backups;
 using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Desk;
 using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Modules;
 using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
@@ -116,18 +117,21 @@ public sealed class ItemExpiryTests
     public async Task Nothing_expires_while_a_service_cannot_be_asked()
     {
         HostedDistributedSite.RequireServers();
-        await using var site = new HostedDistributedSite();
+        await using var site = new HostedDistributedSite
+        {
+            AddedService = (new NotesModule("notes").Manifest, ModuleContractTests.RunNotesService),
+        };
         await site.InitializeAsync();
         await using var wire = await TestWire.StartAsync(site);
         var id = await wire.AddAsync("plain");
         await wire.SetRetentionAsync(1);
 
-        await site.GetProgram("newsroom").StopAsync();
+        await site.GetProgram("audience").StopAsync();
         await site.AdvanceAsync(Day);
         Assert.Equal(503, (await ApiCall.SendAsync(site, $"GET {wire.Url}/expiry?days=1")).Status);
         Assert.NotNull(await site.GetArticlePageAsync(id));
 
-        await site.GetProgram("newsroom").StartAsync();
+        await site.GetProgram("audience").StartAsync();
         await site.AdvanceAsync(Day);
         Assert.Equal(410, await ApiCall.GetStatusAsync(site, "/articles/" + id));
     }

@@ -316,6 +316,7 @@ public abstract class StoreArticleTests : IAsyncLifetime
         {
             await ReceiveAsync(CreateCopy(id, $"<p>{id}</p>"));
             await ExecuteAsync(id, minute, new PinOrder { Place = 1 });
+            time.Advance(TimeSpan.FromMinutes(1));
         }
         Assert.Equal(
             "c1 b2 a3",
