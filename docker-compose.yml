@@ -25,13 +25,13 @@ x-service: &service
   # The gateway builds or pulls it for all. Several builds of one tag would collide.
   pull_policy: never
   env_file: [{ path: .env, required: false }]
-  tmpfs: [/tmp]
+  # /data is in memory for the services that store nothing of their own. Without uid it would belong to root.
+  tmpfs: [/tmp, "/data:uid=1654,gid=1654"]
   mem_limit: 1g
   stop_grace_period: 40s
   networks: [inside]
-  # /publication has the site's name, sections and editions: docs/reference/publication.md. /data is in memory
-  # for the services that store nothing of their own.
-  volumes: ["./publication:/publication:ro", { type: tmpfs, target: /data }]
+  # /publication has the site's name, sections and editions: docs/reference/publication.md.
+  volumes: ["./publication:/publication:ro"]
   # This only sets the order of starting and stopping. Each service starts without the broker and the database, and
   # waits for them.
   depends_on: [rabbitmq, mongo]
@@ -153,6 +153,7 @@ services:
       Ingestion__Samples: ${Ingestion__Samples:-${BROADSHEET_SAMPLES:-}}
     # /data has the first key of the API and the drop folder. Only one of several processes uses them.
     volumes: ["./publication:/publication:ro", ingestion:/data, backups:/backups]
+    tmpfs: [/tmp]
 
   search:
     <<: *service
@@ -163,6 +164,7 @@ services:
       # Without OpenSearch, each process has its own index in the volume.
       DataShared: "true"
     volumes: ["./publication:/publication:ro", search:/data]
+    tmpfs: [/tmp]
 
   rendering:
     <<: *service
@@ -207,6 +209,7 @@ services:
       # Each process has its own folder in the volume, for the file that it converts.
       DataShared: "true"
     volumes: ["./publication:/publication:ro", transcoder:/data]
+    tmpfs: [/tmp]
 
   gateway:
     <<: *service

@@ -178,6 +178,21 @@ public sealed partial class ComposeFileTests
     }
 
     [Fact]
+    public void Every_program_has_one_data_folder_that_its_user_may_write()
+    {
+        var programs = Services
+            .Values.Cast<Dictionary<object, object>>()
+            .Where(one => one.ContainsKey("env_file"))
+            .ToList();
+        Assert.NotEmpty(programs);
+        Assert.All(programs, settings =>
+        {
+            var mounts = ((List<object>)settings["tmpfs"]).Concat((List<object>)settings["volumes"]).Cast<string>();
+            Assert.Matches(@"^\w+:/data$|^/data:uid=1654\b", Assert.Single(mounts, mount => mount.Contains("/data")));
+        });
+    }
+
+    [Fact]
     public void The_image_leaves_no_anonymous_volumes_and_needs_no_shell()
     {
         var dockerfile = Read("deploy/Dockerfile");
