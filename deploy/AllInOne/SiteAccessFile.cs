@@ -72,10 +72,13 @@ internal sealed class SiteAccessFile(DataFolder data, IServer server, IConfigura
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         try
         {
-            // An existing file may be readable for other users.
-            File.Delete(path);
-            using var file = new StreamWriter(path, options);
-            file.Write(text);
+            Ballast.Write(data.Root, () =>
+            {
+                // An existing file may be readable for other users.
+                File.Delete(path);
+                using var file = new StreamWriter(path, options);
+                file.Write(text);
+            });
         }
         catch (IOException)
         {

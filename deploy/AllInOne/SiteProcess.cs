@@ -1,6 +1,7 @@
 using Broadsheet.Audience;
 using Broadsheet.Gateway;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion;
@@ -136,6 +137,7 @@ public static class SiteProcess
                 context => context.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null,
                 restricted => restricted.Use(next => new AuthorizationMiddleware(next, policies).Invoke)
             );
+            services.UseDiskReserve();
             services.UseEndpoints(routes => modules.ForEach(routes.MapModule));
         });
         MapInnerPort(app, renderingPort, pages => pages.UseEndpoints(readers.Map));

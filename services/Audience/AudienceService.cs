@@ -74,7 +74,11 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     public override void Use(IApplicationBuilder app) =>
         app.UseWhen(
             context => context.Request.Path.StartsWithSegments(AccountPaths.Root),
-            account => account.UseGatewayHeaders()
+            account =>
+            {
+                account.UseGatewayHeaders();
+                account.Use(account.ApplicationServices.GetRequiredService<AccountPages>().ExplainFullDiskAsync);
+            }
         );
 
     public override void Map(IEndpointRouteBuilder routes)

@@ -6,7 +6,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Api;
 using Broadsheet.Ingestion.Exports;
@@ -22,6 +21,7 @@ using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Publication;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Inventory;
 using Broadsheet.Webhooks;
 using MassTransit;
 using Microsoft.Extensions.Options;
@@ -143,13 +143,14 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
             return;
         }
         services.AddSingleton(provider => new IngestionDatabase(
-            provider.GetRequiredService<DataFolder>().GetFilePath("ingestion.db")
+            provider.GetRequiredService<FileInventory>().GetPath(name)
         ));
-        builder.AddStartCheck(provider => provider.GetRequiredService<IngestionDatabase>());
+        builder.AddPrimaryStore(
+            new(name) { Open = provider => provider.GetRequiredService<IngestionDatabase>().Sqlite }
+        );
         services.AddKeyedSingleton(name, (provider, _) => provider.GetRequiredService<IngestionDatabase>().Sqlite);
         services.AddSingleton<IAcceptanceStore>(provider => new SqliteAcceptanceStore(
-            provider.GetRequiredService<IngestionDatabase>().Sqlite,
-            provider.GetRequiredService<DiskSpaceMonitor>()
+            provider.GetRequiredService<IngestionDatabase>().Sqlite
         ));
     }
 }

@@ -14,6 +14,7 @@ using Broadsheet.Storage.Recordings;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Backup;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Inventory;
 using MassTransit;
 using Microsoft.Extensions.Options;
 
@@ -53,7 +54,7 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
                 services.GetRequiredService<SqliteArticleStore>().Posts
             );
             builder.Services.AddSingleton<ILocalMediaStore>(services => new FileMediaStore(
-                services.GetRequiredService<DataFolder>().GetFolderPath("media")
+                services.GetRequiredService<FileInventory>().GetPath("media")
             ));
             builder.Services.AddSingleton(services => services.GetRequiredService<SqliteArticleStore>().Journal);
             builder.AddStartCheck(CheckStores);
@@ -71,6 +72,17 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
 
         builder.AddValidatedOptions<StorageOptions>("Storage");
         builder.AddStoreFailures();
+        builder.AddPrimaryStore(
+            new("storage") { Open = services => services.GetRequiredService<SqliteArticleStore>().Database }
+        );
+        builder.AddPrimaryStore(new("media"));
+        builder.AddPrimaryStore(new("recordings"));
+        // EmptyStoreCheck guards the articles of sites that have no inventory yet. One consent serves for both.
+        builder
+            .Services.AddOptions<StorageOptions>()
+            .PostConfigure<IOptions<DatabaseOptions>>(
+                (storage, database) => storage.StartEmpty |= database.Value.IsGivenUp("storage")
+            );
         builder.AddSharding(
             "storage",
             "articles",
@@ -134,9 +146,10 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
     // The file is checked here, because other services may ask for the store before the start checks run.
     private static SqliteArticleStore OpenSqliteStore(IServiceProvider services)
     {
+        var path = services.GetRequiredService<FileInventory>().GetPath("storage");
         var data = services.GetRequiredService<DataFolder>();
         EmptyStoreCheck.CheckFile(data, services.GetRequiredService<IOptions<StorageOptions>>().Value);
-        return new(data.GetFilePath("storage.db"), services.GetRequiredService<ILogger<SqliteArticleStore>>());
+        return new(path, services.GetRequiredService<ILogger<SqliteArticleStore>>());
     }
 
     private static void CheckStores(IServiceProvider services)

@@ -1,5 +1,6 @@
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using static Broadsheet.Api.Ops.OpsPage;
 
 namespace Broadsheet.Webhooks;
@@ -15,7 +16,7 @@ internal static class WebhookPages
         );
         pages.MapPost("/webhooks/add", AddAsync);
         pages.MapPost("/webhooks/{id}/replay", ReplayAsync);
-        pages.MapPost("/webhooks/{id}/remove", RemoveAsync);
+        pages.MapPost("/webhooks/{id}/remove", RemoveAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> AddAsync(OpsRequest request, WebhookService webhooks)

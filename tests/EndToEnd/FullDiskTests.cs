@@ -1,6 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Tests.EndToEnd.Backups;
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Library;
+using Broadsheet.Tests.EndToEnd.Mail;
+using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -64,6 +70,111 @@ public sealed class FullDiskTests
             if (site.Server is not null)
                 await site.Server.KillAsync();
         }
+    }
+
+    [Fact]
+    public async Task Takedowns_an_opt_out_restarts_and_a_sign_in_succeed_while_a_log_takes_all_free_space()
+    {
+        using var relay = new ScriptedRelay();
+        var site = new AllInOneProcess();
+        site.Settings["ConnectionStrings__Smtp"] = relay.Connection;
+        site.Settings["Disk__StopBelowMegabytes"] = "50";
+        await using var disk = await SmallDisk.MountAsync(site.Data, megabytes: 200);
+        await using var origin = await StoreSite.StartAsync(site, "sqlite");
+        using var letter = await TestNewsletter.CreateAsync(site);
+        await letter.AddReadersAsync("ada");
+        var libel = await letter.PublishAsync();
+        var path = await site.WaitForPathAsync(libel.Id);
+        await letter.OrderAsync(libel);
+        var mail = await site.ExpectValueAsync("the mail", () =>
+            Task.FromResult(relay.ListTo(letter.GetAddress("ada")).SingleOrDefault())
+        );
+        var picture = await TestPicture.UploadAsync(site);
+        await picture.PublishAsync();
+        await ExpectHitsAsync(libel, 1);
+
+        await disk.KeepFullAsync(async () =>
+        {
+            Assert.Equal(507, (await ApiCall.SendAsync(site, "POST /api/media", TestPicture.CreateFile("New"))).Status);
+            Assert.Equal(202, (await libel.SendAsync("POST /kill", new { kind = "Legal" })).Status);
+            await ExpectKilledAsync();
+            using var optOut = await site.Reader.PostAsync(TestNewsletter.FindLink(mail, "unsubscribe"), null);
+            Assert.Equal(HttpStatusCode.OK, optOut.StatusCode);
+
+            await site.RestartAsync();
+            await ExpectKilledAsync();
+            using var editor = new NewsroomClient(site.Address);
+            await editor.SubmitAsync(
+                "/newsroom/sign-in",
+                ("email", letter.Desk.Email),
+                ("password", NewsroomClient.Password)
+            );
+            Assert.Equal(200, await picture.GetStatusAsync());
+            await origin.RunAsync(0, "backup", Path.Combine(site.Folder, "backup"));
+            await origin.SendAsync("POST", $"/api/media/{picture.Id}/kill");
+
+            await site.Server.KillAsync();
+            await site.RestartAsync();
+            Assert.Equal(410, await picture.GetStatusAsync());
+            Assert.NotNull(await site.GetArticlePageAsync(picture.Story.Id));
+            var reader = await ApiCall.SendAsync(
+                site,
+                "POST /api/subscribers/search",
+                new { email = letter.GetAddress("ada") }
+            );
+            Assert.Equal("[]", reader["newsletters"]);
+        });
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"Ballast left: {new FileInfo(Path.Combine(site.Data, Ballast.FileName)).Length} bytes"
+        );
+
+        disk.Clear();
+        var next = new TestStory(site);
+        await site.ExpectAsync("a new article", async () => (await next.PostAsync()).Status == 202);
+        await ExpectHitsAsync(next, 1);
+        await site.RestartAsync();
+        await ExpectKilledAsync();
+        await ExpectHitsAsync(next, 1);
+        Assert.DoesNotContain("Unhandled exception", site.Server.Output);
+
+        async Task ExpectKilledAsync()
+        {
+            await site.ExpectAsync("the kill", async () => (int)(await site.Reader.GetAsync(path)).StatusCode == 451);
+            await ExpectHitsAsync(libel, 0);
+        }
+
+        Task ExpectHitsAsync(TestStory story, int count) =>
+            site.ExpectAsync($"{count} hits", async () =>
+                (await ApiCall.SendAsync(site, "GET /api/search?q=" + story.Marker))["total"] == $"{count}"
+            );
+    }
+
+    [Fact]
+    public async Task Without_any_ballast_a_backup_is_complete_and_the_doctor_names_the_disk()
+    {
+        var site = new AllInOneProcess();
+        site.Settings["Disk__StopBelowMegabytes"] = "0";
+        TestEnvironment.MarkDamaged(site.Folder);
+        await using var disk = await SmallDisk.MountAsync(site.Data);
+        await using var origin = await StoreSite.StartAsync(site, "sqlite");
+        var folder = Path.Combine(site.Folder, "backup");
+        var id = await origin.PublishAsync("rescued");
+        await site.ExpectAsync("the first run of the job", async () =>
+            (await origin.GetAsync("/api/status")).Contains("\"disk-reserve\",\"lastRunAt\":\"")
+        );
+
+        await disk.KeepFullAsync(async () =>
+        {
+            await origin.RunAsync(0, "backup", folder);
+            Assert.Equal(507, (await ApiCall.SendAsync(site, "POST /api/media", TestPicture.CreateFile("New"))).Status);
+            await site.Server.KillAsync();
+            var environment = new Dictionary<string, string> { ["Data"] = site.Data };
+            await Doctor.AssertSaysAsync(site, "The disk of the data folder is full.", "Make room", environment);
+        });
+
+        await using var larger = await StoreSite.StartAsync("sqlite");
+        await larger.RunAsync(0, "restore", folder);
+        await larger.Site.WaitForPathAsync(id);
     }
 
     private static Task<HttpResponseMessage> SendAsync(AllInOneProcess site, int number) =>

@@ -1,11 +1,12 @@
+using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Backup;
 
-/// <summary>Copies a site's pictures into a backup.</summary>
-internal sealed class PictureCopier(SiteClient site, BackupFolder folder)
+/// <summary>Copies a site's pictures into a backup, and keeps those that the site has lost but still uses.</summary>
+internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action<string> warn)
 {
     private const int PicturesAtOnce = 8;
 
@@ -32,9 +33,26 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder)
         while (pending.TryDequeue(out var picture))
             yield return Serialize(await picture);
 
+        // The site no longer lists the rest. Left out, their files would expire with the earlier generations.
+        var kept = 0;
+        foreach (var picture in known.Values)
+            if (
+                await IsNeededAsync(picture.Medium.Id, cancellation)
+                && await folder.HasPictureAsync(picture, cancellation)
+            )
+            {
+                kept++;
+                yield return Serialize(picture);
+            }
+        if (kept > 0)
+            warn(
+                $"The site has lost {Output.Count(kept, "picture")} that it still uses. The backup keeps its copies. "
+                    + "Bring them back with broadsheet restore and --continue."
+            );
+
         async Task<PictureRecord> SaveAsync(Medium medium)
         {
-            if (known.TryGetValue(medium.Id, out var there) && await folder.HasPictureAsync(there, cancellation))
+            if (known.Remove(medium.Id, out var there) && await folder.HasPictureAsync(there, cancellation))
                 return there with { Medium = medium };
             using var response = await site.SendAsync(
                 HttpMethod.Get,
@@ -52,5 +70,20 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder)
 
         static byte[] Serialize(PictureRecord picture) =>
             JsonSerializer.SerializeToUtf8Bytes(picture, JsonDefaults.Options);
+    }
+
+    private async Task<bool> IsNeededAsync(string id, CancellationToken cancellation)
+    {
+        using var response = await site.Http.GetAsync($"/api/backup/pictures/{id}", cancellation);
+        return response.StatusCode switch
+        {
+            HttpStatusCode.NotFound => false,
+            // With 200 the site has the master, but has lost the facts by which it lists and serves it.
+            HttpStatusCode.Conflict or HttpStatusCode.OK => true,
+            _ => throw new CommandException(
+                $"The site cannot tell whether it needs the picture {id} (status {(int)response.StatusCode}). "
+                    + "The backup is unchanged. Run it again."
+            ),
+        };
     }
 }

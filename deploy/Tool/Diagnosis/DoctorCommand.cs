@@ -34,6 +34,9 @@ internal static class DoctorCommand
                 else
                     foreach (var trouble in troubles)
                         Console.WriteLine($"{trouble.Problem}\n  {trouble.Remedy}");
+                if (!parsed.GetValue(GlobalOptions.Json))
+                    foreach (var line in DiskReport.Describe(facts))
+                        Console.Error.WriteLine(line);
                 if (facts.Status?.HasTranscoder == false && !parsed.GetValue(GlobalOptions.Json))
                     Console.Error.WriteLine(WithoutTranscoder);
                 return troubles.Count == 0 ? 0 : 1;

@@ -34,6 +34,7 @@ internal static class FactsReader
             Now = DateTimeOffset.UtcNow,
             ToolVersion = ToolVersion,
             BackupFolder = backup,
+            LocalFreeBytes = MeasureFreeSpace(folder),
             OpenKeyFile = IsReadableByOthers(keyFile) ? keyFile : null,
             LastBackup = backup is null
                 ? null
@@ -135,6 +136,18 @@ internal static class FactsReader
     {
         var file = folder is null ? null : Path.Combine(folder, "start-failure");
         return File.Exists(file) ? await File.ReadAllTextAsync(file, cancellation) : null;
+    }
+
+    private static long? MeasureFreeSpace(string? folder)
+    {
+        try
+        {
+            return folder is null ? null : new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return null;
+        }
     }
 
     private static bool IsReadableByOthers(string? file) =>

@@ -130,7 +130,9 @@ internal static class ProcessTroubleFinder
     private static string GetWarningRemedy(string name, string part) =>
         part switch
         {
-            "disk" => "Make room or enlarge the disk. When it is full, the site accepts no articles.",
+            "disk" => DiskReport.Remedy,
+            "stores" or "lost media" =>
+                "Keep your backups, and restore the data as docs/runbooks/lost-data.md describes.",
 
             "removals" => "Check that Storage and its bucket answer. Until then, the bucket may still have the files.",
             "audience hold" => "Stop the original site first, so that readers get nothing twice.",

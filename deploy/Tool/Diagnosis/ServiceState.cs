@@ -38,4 +38,7 @@ internal sealed record ServiceState
 
     /// <summary>The outside services that it uses.</summary>
     public IReadOnlyList<OutsideServiceStatus> OutsideServices { get; init; } = [];
+
+    /// <summary>The disk that has its data; null if it keeps none, or does not tell.</summary>
+    public DiskUsage? Disk { get; init; }
 }

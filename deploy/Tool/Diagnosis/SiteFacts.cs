@@ -27,6 +27,9 @@ internal sealed record SiteFacts
     /// <summary>The reason why the site's last start on this machine failed; null if it did not.</summary>
     public string? StartFailure { get; init; }
 
+    /// <summary>Free space of the data folder, as the command measured it; null if it knows no folder.</summary>
+    public long? LocalFreeBytes { get; init; }
+
     /// <summary>Whether another program answered.</summary>
     public bool AnsweredByOther { get; init; }
 

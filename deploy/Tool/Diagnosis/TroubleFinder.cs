@@ -22,13 +22,14 @@ internal static class TroubleFinder
             .. facts.Status is { } status ? FindSiteTroubles(facts, status) : [],
             .. facts.Status is { } whole ? SplitSiteFinder.FindTroubles(whole, facts.Gateway) : [],
             .. facts.Status is { } site ? JobReport.FindTroubles(site) : [],
+            .. DiskReport.FindTroubles(facts),
             .. FindBackupTroubles(facts),
             .. FindKeyTroubles(facts),
         ];
 
     private static IEnumerable<Trouble> FindConnectionTroubles(SiteFacts facts)
     {
-        if (facts is { ConnectionError: not null, StartFailure: { } failure })
+        if (facts is { ConnectionError: not null, StartFailure: { Length: > 0 } failure })
             yield return new(
                 $"The site could not start: {TrimEnd(failure.ReplaceLineEndings(" "))}.",
                 "Correct that, and start the site again."

@@ -5,6 +5,7 @@ using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -28,7 +29,7 @@ internal static class BackupApi
             Results.Text(await log.FindAsync(cancellation) ?? "{}", "application/json")
         );
         backup.MapPost("/restore-log", SetRestoreLogAsync).WithMetadata(BackupRoutes.BodyLimit);
-        backup.MapPost("/runs", RecordRunAsync);
+        backup.MapPost("/runs", RecordRunAsync).AllowDiskReserve();
         backup.MapGet("/archive.tar", async (HttpContext context, BackupDownload download) =>
             (await download.SendAsync(context))?.ToHttpResult() ?? Results.Empty
         );

@@ -1,6 +1,7 @@
 using Broadsheet.Admin.Backup;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Microsoft.Extensions.Options;
 using static Broadsheet.Api.Ops.OpsPage;
 
@@ -12,14 +13,16 @@ internal static class BackupPages
     public static void MapBackupPages(this RouteGroupBuilder pages)
     {
         pages.MapGet("/backups", (OpsRequest request, BackupLog log) => ShowAsync(request, log, null));
-        pages.MapPost("/backups/download", async (OpsRequest request, BackupLog log, BackupDownload download) =>
-        {
-            request.Record("backup.downloaded");
-            if (await download.SendAsync(request.Context) is not { } problem)
-                return Results.Empty;
-            request.Context.Response.Headers.Remove(OpsHeaders.Act);
-            return await ShowAsync(request, log, problem);
-        });
+        pages
+            .MapPost("/backups/download", async (OpsRequest request, BackupLog log, BackupDownload download) =>
+            {
+                request.Record("backup.downloaded");
+                if (await download.SendAsync(request.Context) is not { } problem)
+                    return Results.Empty;
+                request.Context.Response.Headers.Remove(OpsHeaders.Act);
+                return await ShowAsync(request, log, problem);
+            })
+            .AllowDiskReserve();
     }
 
     private static async Task<IResult> ShowAsync(OpsRequest request, BackupLog log, Problem? problem)

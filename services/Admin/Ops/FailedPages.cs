@@ -1,6 +1,7 @@
 using Broadsheet.Admin.FailedMessages;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using static Broadsheet.Api.Ops.OpsPage;
 
 namespace Broadsheet.Admin.Ops;
@@ -16,8 +17,8 @@ internal static class FailedPages
         pages.MapGet("/failed/{id}", ShowAsync);
         pages.MapPost("/failed/retry", RetryAsync);
         pages.MapPost("/failed/{id}/retry", RetryAsync);
-        pages.MapPost("/failed/drop", DropAsync);
-        pages.MapPost("/failed/{id}/drop", DropAsync);
+        pages.MapPost("/failed/drop", DropAsync).AllowDiskReserve();
+        pages.MapPost("/failed/{id}/drop", DropAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> RetryAsync(string? id, OpsRequest request, FailedMessageService failed) =>

@@ -2,6 +2,7 @@ using Broadsheet.Admin.Access;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Disk;
 using static Broadsheet.Api.Ops.OpsPage;
 
 namespace Broadsheet.Admin.Ops;
@@ -13,7 +14,7 @@ internal static class KeyPages
     {
         pages.MapGet("/keys", (OpsRequest request, ApiKeyService keys) => ListAsync(request, keys));
         pages.MapPost("/keys/add", AddAsync);
-        pages.MapPost("/keys/{id}/remove", RemoveAsync);
+        pages.MapPost("/keys/{id}/remove", RemoveAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> AddAsync(OpsRequest request, ApiKeyService keys)

@@ -2,6 +2,7 @@ using Broadsheet.Admin.Access;
 using Broadsheet.Api;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 
 namespace Broadsheet.Admin.Ops;
 
@@ -17,14 +18,16 @@ internal static class OpsRoutes
     {
         var ops = routes.MapGroup("/ops").ExcludeFromDescription();
         ops.MapGet("", () => Results.Redirect(FirstPage));
-        ops.MapPost("/sign-in", SignInAsync).DisableAntiforgery().WithMetadata(FormLimit.SignIn);
+        ops.MapPost("/sign-in", SignInAsync).AllowDiskReserve().DisableAntiforgery().WithMetadata(FormLimit.SignIn);
         var pages = routes.GetOpsPages();
         pages.AddEndpointFilter(ReadFormAsync).DisableAntiforgery();
-        pages.MapPost("/sign-out", async (HttpContext context, OperatorSessionService sessions) =>
-        {
-            await sessions.SignOutAsync(context);
-            return Results.Redirect(FirstPage);
-        });
+        pages
+            .MapPost("/sign-out", async (HttpContext context, OperatorSessionService sessions) =>
+            {
+                await sessions.SignOutAsync(context);
+                return Results.Redirect(FirstPage);
+            })
+            .AllowDiskReserve();
         pages.MapKeyPages();
         pages.MapFailedPages();
         pages.MapBackupPages();

@@ -1,5 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Admin.Removals;
@@ -11,6 +12,7 @@ internal static class ErasureApi
 
     public static void MapErasure(this RouteGroupBuilder api) =>
         api.MapPost("/articles/{id}/erase", EraseAsync)
+            .AllowDiskReserve()
             .Audit("article.erased")
             .WithSummary(
                 "Erase a killed article's text and history for good; repeat the request after status 202 or 503"

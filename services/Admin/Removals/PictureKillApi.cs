@@ -1,5 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -13,6 +14,7 @@ internal static class PictureKillApi
     public static void MapPictureKill(this RouteGroupBuilder api)
     {
         api.MapPost("/media/{id}/kill", KillAsync)
+            .AllowDiskReserve()
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
             .Declare(SectionReach.Site, EndpointEffect.Private)

@@ -2,6 +2,7 @@ using Broadsheet.Admin.Processes;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using MassTransit;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -31,6 +32,7 @@ internal static class StatusApi
             )
             .WithSummary("List the settings of this service without secrets");
         api.MapPost("/rebuild/{target}", RebuildAsync)
+            .RequireSpareDisk()
             .WithSummary("Rebuild the search index or the pages from Storage")
             .ProducesProblem(404);
     }

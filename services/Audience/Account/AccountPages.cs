@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
@@ -37,6 +38,21 @@ internal sealed class AccountPages(RenderingServiceClient rendering, IOptions<Si
 
     public Task<IResult> ShowExpiredAsync() =>
         ShowAsync(new(AccountStep.SignUp, site.Value.Language, AccountNotice.LinkExpired), StatusCodes.Status410Gone);
+
+    /// <summary>Middleware that asks a reader to try later. Going back in the browser keeps a typed text.</summary>
+    public async Task ExplainFullDiskAsync(HttpContext context, RequestDelegate next)
+    {
+        try
+        {
+            await next(context);
+        }
+        catch (DiskFullException) when (!context.Response.HasStarted)
+        {
+            context.Response.StatusCode = StatusCodes.Status507InsufficientStorage;
+            context.Response.ContentType = "text/plain; charset=utf-8";
+            await context.Response.WriteAsync(GetText(site.Value.Language, "tryLater"));
+        }
+    }
 
     private sealed class Page(PreviewPage page, int status) : IResult
     {

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Web;
 
@@ -28,19 +29,22 @@ internal static class AccountRoutes
             own.ShowAsync(token, isSaved: saved is not null)
         );
         open.MapPost(AccountPaths.Manage, (string? token, HttpRequest request, Preferences own) =>
-            ReadFormAsync(request, form => own.SaveAsync(token, form))
-        );
+                ReadFormAsync(request, form => own.SaveAsync(token, form))
+            )
+            .AllowDiskReserve();
         open.MapGet(AccountPaths.Unsubscribe, (string? token, string? newsletter, Preferences own) =>
             own.AskToUnsubscribeAsync(token, newsletter)
         );
         open.MapPost(AccountPaths.Unsubscribe, (string? token, string? newsletter, Preferences own) =>
-            own.UnsubscribeAsync(token, newsletter)
-        );
+                own.UnsubscribeAsync(token, newsletter)
+            )
+            .AllowDiskReserve();
         open.MapGet(AccountPaths.Export, (string? token, Preferences own) => own.ExportAsync(token));
-        open.MapPost(AccountPaths.Erase, (string? token, Preferences own) => own.EraseAsync(token));
+        open.MapPost(AccountPaths.Erase, (string? token, Preferences own) => own.EraseAsync(token)).AllowDiskReserve();
         open.MapPost(AccountPaths.Push, (HttpRequest request, PushSignUp push) =>
-            ReadFormAsync(request, form => push.SaveAsync(form, request.HttpContext))
-        );
+                ReadFormAsync(request, form => push.SaveAsync(form, request.HttpContext))
+            )
+            .AllowDiskReserve();
     }
 
     public static async Task<IResult> ReadFormAsync(

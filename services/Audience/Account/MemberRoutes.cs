@@ -1,4 +1,5 @@
 using Broadsheet.Audience.Payments;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Web;
@@ -17,6 +18,7 @@ internal static class MemberRoutes
             .MapPost(AccountPaths.StripeEvents, (HttpRequest request, StripeWebhook webhook) =>
                 webhook.ReadAsync(request)
             )
+            .AllowDiskReserve()
             .ExcludeFromDescription();
 
         var donations = routes.MapPages((site, _) => site.HasDonations());
@@ -31,9 +33,10 @@ internal static class MemberRoutes
                 ? await visitor.ShowAsync(AccountStep.SignIn)
                 : Results.Redirect(visitor.Visit.GetDestination())
         );
-        open.MapForm<CodeSignIn>(AccountPaths.SignIn, (codes, form) => codes.RequestAsync(form, isMove: false));
+        open.MapForm<CodeSignIn>(AccountPaths.SignIn, (codes, form) => codes.RequestAsync(form, isMove: false))
+            .AllowDiskReserve();
         open.MapGet(AccountPaths.Code, (string? token, CodeSignIn codes) => codes.AskAsync(token));
-        open.MapForm<CodeSignIn>(AccountPaths.Code, (codes, form) => codes.RedeemAsync(form));
+        open.MapForm<CodeSignIn>(AccountPaths.Code, (codes, form) => codes.RedeemAsync(form)).AllowDiskReserve();
         open.MapGet(AccountPaths.Join, (JoinForms offers) => offers.OfferAsync());
         open.MapForm<JoinForms>(AccountPaths.Join, (offers, form) => offers.JoinAsync(form));
 
@@ -46,20 +49,24 @@ internal static class MemberRoutes
                     _ => null,
                 }
             ));
-        own.MapForm<OwnAccount>(AccountPaths.OwnNewsletters, (account, form) => account.ChooseAsync(form));
-        own.MapForm<OwnAccount>(AccountPaths.SignOut, (account, form) => account.SignOutAsync(form["id"]));
+        own.MapForm<OwnAccount>(AccountPaths.OwnNewsletters, (account, form) => account.ChooseAsync(form))
+            .AllowDiskReserve();
+        own.MapForm<OwnAccount>(AccountPaths.SignOut, (account, form) => account.SignOutAsync(form["id"]))
+            .AllowDiskReserve();
         own.MapForm<CodeSignIn>(AccountPaths.OwnAddress, (codes, form) => codes.RequestAsync(form, isMove: true));
         own.MapGet(AccountPaths.OwnExport, (OwnAccount account) => account.ExportAsync());
-        own.MapPost(AccountPaths.OwnErasure, (OwnAccount account) => account.EraseAsync());
+        own.MapPost(AccountPaths.OwnErasure, (OwnAccount account) => account.EraseAsync()).AllowDiskReserve();
         own.MapPost(AccountPaths.Portal, (string? customer, PaymentForms payments) =>
-            payments.OpenPortalAsync(customer)
-        );
+                payments.OpenPortalAsync(customer)
+            )
+            .AllowDiskReserve();
         own.MapGet(AccountPaths.Return, (string? paid, PaymentForms payments) =>
             payments.ReturnAsync(paid is not null)
         );
         own.MapGet(AccountPaths.Gift, (GiftForms gifts) => gifts.ShowAsync());
         own.MapPost(AccountPaths.Gift, (GiftForms gifts) => gifts.GiveAsync());
-        own.MapForm<GiftForms>(AccountPaths.RevokeGift, (gifts, form) => gifts.RevokeAsync(form["id"].ToString()));
+        own.MapForm<GiftForms>(AccountPaths.RevokeGift, (gifts, form) => gifts.RevokeAsync(form["id"].ToString()))
+            .AllowDiskReserve();
     }
 
     /// <summary>
@@ -105,7 +112,7 @@ internal static class MemberRoutes
     /// <summary>
     /// Maps the POST of a form to a scoped service. The default limit suits forms without a long text.
     /// </summary>
-    public static void MapForm<T>(
+    public static RouteHandlerBuilder MapForm<T>(
         this RouteGroupBuilder group,
         string path,
         Func<T, IFormCollection, Task<IResult>> handle,

@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Members;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site.Members;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -41,6 +42,7 @@ internal static class MembersApi
                     Result.Success(await members.SearchAsync(body.Email ?? ""))
                 )
             )
+            .AllowDiskReserve()
             .Accepts<MemberAddress>("application/json")
             .WithSummary("List the newest 50 members whose e-mail address contains a text")
             .ProducesProblem(400);

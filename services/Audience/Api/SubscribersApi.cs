@@ -3,6 +3,7 @@ using Broadsheet.Api;
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Lists;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using static Broadsheet.Audience.Api.ApiResponse;
@@ -44,6 +45,7 @@ internal static class SubscribersApi
         api.MapPost("/subscribers/search", (HttpRequest request, SubscriberDesk desk) =>
                 HandleAsync(request, (MemberAddress body) => desk.SearchAsync(body.Email))
             )
+            .AllowDiskReserve()
             .Accepts<MemberAddress>(Json)
             .WithSummary("Find the subscriber with an e-mail address");
         api.MapGet("/subscribers/{subscriber}", async (string subscriber, SubscriberDesk desk) =>
@@ -71,6 +73,7 @@ internal static class SubscribersApi
         api.MapPost("/subscribers/unsubscribe", (HttpRequest request, SubscriberDesk desk) =>
                 HandleAsync(request, (ChoiceRequest body) => desk.ChooseAsync(body, isSubscribed: false))
             )
+            .AllowDiskReserve()
             .Accepts<ChoiceRequest>(Json)
             .Audit("readers.unsubscribed")
             .WithSummary("Record a reader's opt-out of one newsletter or of all")
@@ -78,6 +81,7 @@ internal static class SubscribersApi
         api.MapPost("/subscribers/suppress", (HttpRequest request, SubscriberDesk desk) =>
                 HandleAsync(request, (SuppressionRequest body) => desk.SuppressAsync(body))
             )
+            .AllowDiskReserve()
             .Accepts<SuppressionRequest>(Json)
             .Audit("readers.blocked")
             .WithSummary("Stop all mail to an address");

@@ -1,6 +1,7 @@
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Api;
 using Broadsheet.Clients.Comments;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site.Comments;
 using Broadsheet.Web;
@@ -19,8 +20,10 @@ internal static class CommentRoutes
         own.MapGet(CommentPaths.Write, (CommentForms forms) => forms.ShowAsync());
         own.MapForm<CommentForms>(CommentPaths.Write, (forms, form) => forms.SendAsync(form), FormLimit.Fields);
         own.MapGet(CommentPaths.Own, (string? done, OwnComments comments) => comments.ShowAsync(done));
-        own.MapForm<OwnComments>(CommentPaths.Delete, (comments, form) => comments.DeleteAsync(form["id"]));
-        own.MapForm<OwnComments>(CommentPaths.Mute, (comments, form) => comments.MuteAsync(form["id"]));
+        own.MapForm<OwnComments>(CommentPaths.Delete, (comments, form) => comments.DeleteAsync(form["id"]))
+            .AllowDiskReserve();
+        own.MapForm<OwnComments>(CommentPaths.Mute, (comments, form) => comments.MuteAsync(form["id"]))
+            .AllowDiskReserve();
 
         var reports = routes.MapPages((_, _) => CommentSettings.Record.Read(records).Enabled);
         reports.MapGet(CommentPaths.Report, (ReportForms forms) => forms.ShowAsync());

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site.Comments;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -71,6 +72,7 @@ internal static class CommentsApi
                     return outcomes;
                 })
             )
+            .AllowDiskReserve()
             .Accepts<CommentOrder>("application/json")
             .WithSummary("Approve, reject, feature or unfeature comments; the response has the outcome of each")
             .ProducesProblem(400);
@@ -92,6 +94,7 @@ internal static class CommentsApi
         api.MapPut("/comments/threads/{id}", (string id, HttpRequest request, Moderator moderator) =>
                 HandleAsync(request, (ThreadChange body) => moderator.ChangeThreadAsync(id, body, GetSections(request)))
             )
+            .AllowDiskReserve()
             .Accepts<ThreadChange>("application/json")
             .Audit("comment.threadChanged")
             .WithSummary("Open, pre-moderate, close or hide an article's thread")
@@ -111,6 +114,7 @@ internal static class CommentsApi
                     return banned;
                 })
             )
+            .AllowDiskReserve()
             .Accepts<BanOrder>("application/json")
             .WithSummary("Ban a member from commenting, and optionally remove all their comments")
             .ProducesProblem(400);

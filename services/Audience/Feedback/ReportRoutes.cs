@@ -6,6 +6,7 @@ using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Web;
@@ -34,6 +35,7 @@ internal sealed class ReportRoutes(
                 .MapPost(AccountPaths.Reports + provider, (HttpRequest request, ReportRoutes reports) =>
                     reports.ReceiveAsync(provider, request)
                 )
+                .AllowDiskReserve()
                 .ExcludeFromDescription();
     }
 

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 
 namespace Broadsheet.Ingestion.Exports;
 
@@ -12,7 +13,7 @@ internal static class ExportPages
     public static void MapExportPages(this RouteGroupBuilder pages)
     {
         pages.MapGet("/export", (OpsRequest request, ExportDownload download) => ShowAsync(request, download, null));
-        pages.MapPost("/export/download", DownloadAsync);
+        pages.MapPost("/export/download", DownloadAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> DownloadAsync(OpsRequest request, ExportDownload download)

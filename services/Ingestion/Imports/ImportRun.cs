@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
@@ -23,6 +24,7 @@ internal sealed partial class ImportRun(
     PageMover mover,
     ThreadImporter threads,
     ImportPace pace,
+    DiskSpaceMonitor disk,
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<ImportRun> logger
@@ -111,6 +113,7 @@ internal sealed partial class ImportRun(
         var files = await store.ListMediaAsync(job.Id, job.LastMedium, MediaPerStep, lease.Token);
         if (files.Count == 0)
             return false;
+        disk.RequireRoom(WritePriority.Bulk);
         files = await downloader.CompleteAsync(files, job.Order.Downloads, lease.Token);
         files = await redirector.RedirectAsync(job.Status.SiteUrl, files, lease.Token);
         await store.SetMediaAsync(files, lease.Token);

@@ -31,6 +31,7 @@ internal static class ImportsApi
             )
             .WithSummary("List the latest imports from WordPress and Ghost");
         api.MapPost("/imports", PostAsync)
+            .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "application/xml", "application/json", "*/*")
             .WithSummary("Import an export of WordPress (WXR), Ghost (JSON) or Disqus (XML or gzip)")
@@ -63,6 +64,7 @@ internal static class ImportsApi
             .WithSummary("List the media files that an import needs after its dry run")
             .ProducesProblem(409);
         one.MapPut("/media/{file}", PutFileAsync)
+            .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("application/octet-stream", "*/*")
             .WithSummary("Upload one of these files, so that it need not be downloaded")
@@ -72,6 +74,7 @@ internal static class ImportsApi
         one.MapPost("/start", (string id, bool? download, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.StartAsync(id, download, cancellation))
             )
+            .RequireSpareDisk()
             .WithSummary("Start an import after its dry run; download=false fetches no media")
             .ProducesProblem(409);
         one.MapPost("/harmless", (string id, string? names, ImportControl imports, CancellationToken cancellation) =>
@@ -85,6 +88,7 @@ internal static class ImportsApi
         one.MapPost("/cancel", (string id, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.CancelAsync(id, cancellation))
             )
+            .AllowDiskReserve()
             .WithSummary("Stop an import or discard a dry run; what is imported stays")
             .ProducesProblem(409);
     }

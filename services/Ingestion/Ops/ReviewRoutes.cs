@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Review;
@@ -18,8 +19,8 @@ internal static class ReviewRoutes
     {
         pages.MapGet("/review", (OpsRequest ops, ReviewDesk desk) => ListAsync(ops, desk, null));
         pages.MapGet("/review/{id}", (string id, OpsRequest ops, ReviewDesk desk) => ShowAsync(id, ops, desk, null));
-        pages.MapPost("/review/{id}/release", ReleaseAsync);
-        pages.MapPost("/review/{id}/reject", RejectAsync);
+        pages.MapPost("/review/{id}/release", ReleaseAsync).AllowDiskReserve();
+        pages.MapPost("/review/{id}/reject", RejectAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> ListAsync(OpsRequest ops, ReviewDesk desk, Problem? problem)

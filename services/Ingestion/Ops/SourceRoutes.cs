@@ -4,6 +4,7 @@ using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Formats;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Retention;
@@ -31,8 +32,8 @@ internal static class SourceRoutes
         pages.MapGet("/sources/{id}", (string id, OpsRequest request, SourceService sources) =>
             ShowAsync(id, request, sources, null)
         );
-        pages.MapPost("/sources/{id}/retention", SetRetentionAsync);
-        pages.MapPost("/sources/{id}/{action}", ApplyAsync);
+        pages.MapPost("/sources/{id}/retention", SetRetentionAsync).AllowDiskReserve();
+        pages.MapPost("/sources/{id}/{action}", ApplyAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> ListAsync(

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Comments;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
@@ -62,13 +63,15 @@ internal static class ModerationRoutes
             .AddEndpointFilter(MembershipRoutes.RequireAudienceAsync);
         var comments = all.MapGroup("/comments");
         comments.MapGet("", (QueueForms forms) => forms.ShowAsync());
-        comments.MapPost("", (IFormCollection form, QueueForms forms) => forms.DecideAsync(form));
+        comments.MapPost("", (IFormCollection form, QueueForms forms) => forms.DecideAsync(form)).AllowDiskReserve();
         comments.MapPost("/write", (IFormCollection form, QueueForms forms) => forms.WriteAsync(form));
-        comments.MapPost("/thread", (IFormCollection form, QueueForms forms) => forms.ChangeThreadAsync(form));
+        comments
+            .MapPost("/thread", (IFormCollection form, QueueForms forms) => forms.ChangeThreadAsync(form))
+            .AllowDiskReserve();
         comments.MapGet("/bans", (AuthorForms forms) => forms.ListBansAsync());
-        comments.MapPost("/ban", (string author, IFormCollection form, AuthorForms forms) =>
-            forms.BanAsync(author, form)
-        );
+        comments
+            .MapPost("/ban", (string author, IFormCollection form, AuthorForms forms) => forms.BanAsync(author, form))
+            .AllowDiskReserve();
         comments.MapPost("/unban", (string author, IFormCollection form, AuthorForms forms) =>
             forms.LiftAsync(author, form)
         );
@@ -78,7 +81,8 @@ internal static class ModerationRoutes
         all.MapGet("/messages", (bool? handled, string? after, MessageForms forms) =>
             forms.ListAsync(handled == true, after)
         );
-        all.MapPost("/messages", (IFormCollection form, MessageForms forms) => forms.ChangeAsync(form));
+        all.MapPost("/messages", (IFormCollection form, MessageForms forms) => forms.ChangeAsync(form))
+            .AllowDiskReserve();
         var settings = all.MapGroup("/comment-settings").Require(Permissions.Administer);
         settings.MapGet("", (CommentSettingsForms forms) => forms.ShowAsync());
         settings.MapPost("", (IFormCollection form, CommentSettingsForms forms) => forms.SaveAsync(form));

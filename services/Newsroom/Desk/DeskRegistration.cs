@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 
 namespace Broadsheet.Newsroom.Desk;
@@ -14,7 +15,10 @@ internal static class DeskRegistration
     public static void MapDesk(this RouteGroupBuilder pages)
     {
         pages.MapGet("", (DeskPages desk) => desk.ShowAsync()).Require(Permissions.Read);
-        pages.MapPost("", (IFormCollection form, DeskPages desk) => desk.SubmitAsync(form)).Require(Permissions.Write);
+        pages
+            .MapPost("", (IFormCollection form, DeskPages desk) => desk.SubmitAsync(form))
+            .AllowDiskReserve()
+            .Require(Permissions.Write);
         pages
             .MapGet("/api/palette", (string? q, Palette palette, CancellationToken cancellation) =>
                 palette.SearchAsync(q?.Trim() ?? "", cancellation)

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -17,7 +18,7 @@ internal static class SetupEndpoints
         pages.MapPost("/setup/source", AddSourceAsync);
         pages.MapPost("/setup/zone", SetZoneAsync);
         pages.MapGet("/setup/samples", (IngestionClient api) => ShowSamplesAsync(api));
-        pages.MapPost("/setup/samples", RemoveSamplesAsync);
+        pages.MapPost("/setup/samples", RemoveSamplesAsync).AllowDiskReserve();
         pages.MapPost("/setup/dismiss", async (Actor actor, DocumentCollection<Person> people) =>
         {
             await people.EditAsync(actor.Id, person => person with { IsChecklistHidden = true });

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Web;
@@ -28,12 +29,13 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
             context.Response.Headers["X-Robots-Tag"] = "noindex, nofollow";
             return Task.CompletedTask;
         });
-        if (await CheckAsync(context, text) is not { } problem)
-            await next(context);
-        else if (context.Request.Path.StartsWithSegments("/api") || IsScriptRequest(context.Request))
+        var problem = await CheckAsync(context, text) ?? await RunAsync(context, text);
+        if (problem is null)
+            return;
+        if (context.Request.Path.StartsWithSegments("/api") || IsScriptRequest(context.Request))
             await problem.ToResult().ExecuteAsync(context);
         else if (
-            problem.Status != StatusCodes.Status403Forbidden
+            problem.Status is not (StatusCodes.Status403Forbidden or StatusCodes.Status507InsufficientStorage)
             && await formerSection.FindAsync(context.Request) is { } moved
         )
             context.Response.Redirect(moved);
@@ -41,6 +43,19 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
             context.Response.Redirect(SignInPath + GetReturnQuery(context.Request));
         else
             await PageResults.Error(problem).ExecuteAsync(context);
+    }
+
+    private async Task<Problem?> RunAsync(HttpContext context, UiText text)
+    {
+        try
+        {
+            await next(context);
+            return null;
+        }
+        catch (DiskFullException) when (!context.Response.HasStarted)
+        {
+            return new(text["error.diskFull"], StatusCodes.Status507InsufficientStorage);
+        }
     }
 
     private static async Task<Problem?> CheckAsync(HttpContext context, UiText text)

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 
 namespace Broadsheet.Newsroom.History;
@@ -38,6 +39,7 @@ internal static class HistoryRoutes
         MapAction("revive", Permissions.Kill);
         article
             .MapPost("erase", (string id, IFormCollection form, HistoryPages history) => history.EraseAsync(id, form))
+            .AllowDiskReserve()
             .Require(Permissions.Administer);
 
         void MapAction(string name, Permissions needs) =>
@@ -45,6 +47,7 @@ internal static class HistoryRoutes
                 .MapPost(name, (string id, IFormCollection form, HistoryPages history) =>
                     history.SubmitAsync(id, name, form)
                 )
+                .AllowDiskReserve()
                 .Require(needs);
     }
 }

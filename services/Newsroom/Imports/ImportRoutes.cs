@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -15,24 +16,28 @@ internal static class ImportRoutes
     {
         var anySize = new DisableRequestSizeLimitAttribute();
         pages.MapGet("/imports", (IngestionClient api) => ShowListAsync(api));
-        pages.MapPost("/imports", UploadAsync).WithMetadata(anySize);
+        pages.MapPost("/imports", UploadAsync).RequireSpareDisk().WithMetadata(anySize);
         pages.MapGet("/imports/{id}", (string id, IngestionClient api) => ShowAsync(id, api));
         pages.MapGet("/imports/{id}/report", DownloadReportAsync);
-        pages.MapPost(
-            "/imports/{id}/start",
-            (string id, IFormCollection form, IngestionClient api, Actor actor, AuditLog audit) =>
-                ChangeAsync(
-                    id,
-                    api.Imports.StartAsync(id, form.ContainsKey("download")),
-                    "import.started",
-                    api,
-                    actor,
-                    audit
-                )
-        );
-        pages.MapPost("/imports/{id}/cancel", (string id, IngestionClient api, Actor actor, AuditLog audit) =>
-            ChangeAsync(id, api.Imports.CancelAsync(id), "import.cancelled", api, actor, audit)
-        );
+        pages
+            .MapPost(
+                "/imports/{id}/start",
+                (string id, IFormCollection form, IngestionClient api, Actor actor, AuditLog audit) =>
+                    ChangeAsync(
+                        id,
+                        api.Imports.StartAsync(id, form.ContainsKey("download")),
+                        "import.started",
+                        api,
+                        actor,
+                        audit
+                    )
+            )
+            .RequireSpareDisk();
+        pages
+            .MapPost("/imports/{id}/cancel", (string id, IngestionClient api, Actor actor, AuditLog audit) =>
+                ChangeAsync(id, api.Imports.CancelAsync(id), "import.cancelled", api, actor, audit)
+            )
+            .AllowDiskReserve();
         pages.MapPost(
             "/imports/{id}/harmless",
             (string id, IFormCollection form, IngestionClient api, Actor actor, AuditLog audit, UiText text) =>
@@ -47,7 +52,7 @@ internal static class ImportRoutes
                         audit
                     )
         );
-        pages.MapPut("/imports/{id}/media/{file}", PutFileAsync).WithMetadata(anySize);
+        pages.MapPut("/imports/{id}/media/{file}", PutFileAsync).RequireSpareDisk().WithMetadata(anySize);
         pages.MapGet("/api/imports/{id}", async (string id, IngestionClient api) =>
             (await api.Imports.FindAsync(id)).ToResult()
         );

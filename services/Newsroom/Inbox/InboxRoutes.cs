@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Microsoft.AspNetCore.Mvc;
@@ -19,7 +20,7 @@ internal static class InboxRoutes
         var api = pages.MapGroup("/api/inbox").Require(Permissions.Publish);
         api.MapGet("", ShowRowsAsync);
         api.MapGet(Item, ShowItemAsync);
-        api.MapPost(Item, DecideAsync).WithMetadata(new RequestSizeLimitAttribute(MaxDecisionBytes));
+        api.MapPost(Item, DecideAsync).AllowDiskReserve().WithMetadata(new RequestSizeLimitAttribute(MaxDecisionBytes));
     }
 
     private static async Task<IResult> ShowPageAsync(string? view, string? after, InboxReader reader)

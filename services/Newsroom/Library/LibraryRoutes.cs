@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Web;
@@ -28,19 +29,22 @@ internal static class LibraryRoutes
         );
         reading.MapGet("/api/media", ShowPartAsync<MediaGrid>);
         reading.MapGet("/api/media/picker", ShowPartAsync<MediaPicker>);
-        pages.MapPost("/media", UploadFormAsync).Require(Permissions.Write);
+        pages.MapPost("/media", UploadFormAsync).RequireSpareDisk().Require(Permissions.Write);
         pages
             .MapPost(
                 "/recordings",
                 async (HttpRequest request, string? name, string? upload, bool? isDocument, LibraryEditor editor) =>
                     (await editor.UploadRecordingAsync(request, name, upload, isDocument is true)).ToResult()
             )
+            .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Require(Permissions.Write);
         var uploads = pages.MapGroup("/api/uploads").Require(Permissions.Write);
-        uploads.MapPost("", async (long? size, LibraryEditor editor) =>
-            (await editor.Uploads.BeginAsync(size ?? 0)).ToResult()
-        );
+        uploads
+            .MapPost("", async (long? size, LibraryEditor editor) =>
+                (await editor.Uploads.BeginAsync(size ?? 0)).ToResult()
+            )
+            .RequireSpareDisk();
         uploads.MapGet("/{id}", async (string id, LibraryEditor editor) =>
             (await editor.Uploads.FindAsync(id)).ToResult()
         );
@@ -48,13 +52,14 @@ internal static class LibraryRoutes
             .MapPatch("/{id}", async (string id, long? offset, HttpRequest request, LibraryEditor editor) =>
                 (await editor.Uploads.AppendAsync(id, offset ?? 0, request.Body)).ToResult()
             )
+            .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute());
         pages.MapRecordingEndpoints();
         pages.MapOriginalEndpoints();
         pages.MapPost(FilePath, SaveAsync).Require(Permissions.Write);
-        pages.MapPost("/media/delete", DeleteUnusedAsync).Require(Permissions.Publish);
-        pages.MapPost(FilePath + "/kill", KillAsync).Require(Permissions.Kill);
-        pages.MapPost(FilePath + "/delete", DeleteAsync).Require(Permissions.Publish);
+        pages.MapPost("/media/delete", DeleteUnusedAsync).AllowDiskReserve().Require(Permissions.Publish);
+        pages.MapPost(FilePath + "/kill", KillAsync).AllowDiskReserve().Require(Permissions.Kill);
+        pages.MapPost(FilePath + "/delete", DeleteAsync).AllowDiskReserve().Require(Permissions.Publish);
     }
 
     private static async Task<IResult> ShowListAsync(HttpRequest request, LibraryEditor editor, Problem? problem = null)

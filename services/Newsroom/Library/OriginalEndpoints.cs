@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Web;
@@ -15,7 +16,10 @@ internal static class OriginalEndpoints
     public static void MapOriginalEndpoints(this RouteGroupBuilder pages)
     {
         pages.MapGet(LibraryRoutes.FilePath + "/original", DownloadAsync).Require(Permissions.Administer);
-        pages.MapPost(LibraryRoutes.FilePath + "/reconversion", ReconvertAsync).Require(Permissions.Publish);
+        pages
+            .MapPost(LibraryRoutes.FilePath + "/reconversion", ReconvertAsync)
+            .RequireSpareDisk()
+            .Require(Permissions.Publish);
         pages.MapGet(SubtitlesPath, ShowSubtitlesAsync).Require(Permissions.Read);
         pages.MapGet("/api" + SubtitlesPath, GetSubtitlesAsync).Require(Permissions.Read);
     }

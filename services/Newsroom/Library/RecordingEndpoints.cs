@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Web;
@@ -15,7 +16,7 @@ internal static class RecordingEndpoints
     public static void MapRecordingEndpoints(this RouteGroupBuilder pages)
     {
         pages.MapGet(ConversionPath, ReadStateAsync).Require(Permissions.Read);
-        pages.MapPost(ConversionPath, RetryAsync).Require(Permissions.Write);
+        pages.MapPost(ConversionPath, RetryAsync).RequireSpareDisk().Require(Permissions.Write);
         pages.MapPost("/api/subtitles", ReadSubtitlesAsync).Require(Permissions.Write);
     }
 

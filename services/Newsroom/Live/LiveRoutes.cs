@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Microsoft.AspNetCore.Mvc;
@@ -40,8 +41,9 @@ internal static class LiveRoutes
             (await editor.FindPostAsync(id, post)).ToResult()
         );
         one.MapPatch("", async (string id, string post, PostForm form, LiveBlogEditor editor) =>
-            (await editor.EditAsync(id, post, form)).ToResult()
-        );
+                (await editor.EditAsync(id, post, form)).ToResult()
+            )
+            .AllowDiskReserve();
         one.MapDelete("", async (string id, string post, int revision, LiveBlogEditor editor) =>
                 (await editor.WithdrawAsync(id, post, revision)).ToResult()
             )
@@ -78,6 +80,7 @@ internal static class LiveRoutes
                             ? PageResults.Error(problem)
                             : Results.Redirect($"/newsroom/live/{id}")
                 )
+                .AllowDiskReserve()
                 .Require(Permissions.Publish);
         }
     }

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
@@ -23,9 +24,11 @@ internal static class MembershipRoutes
     {
         var group = pages.MapGroup("/members").Require(Permissions.Administer).AddEndpointFilter(RequireAudienceAsync);
         group.MapGet("", (string? done, MemberForms forms) => forms.ListAsync(done: done));
-        group.MapPost("", (IFormCollection form, MemberForms forms) =>
-            forms.ListAsync(new(form.GetText("q"), form["tier"], form["status"], form["after"]))
-        );
+        group
+            .MapPost("", (IFormCollection form, MemberForms forms) =>
+                forms.ListAsync(new(form.GetText("q"), form["tier"], form["status"], form["after"]))
+            )
+            .AllowDiskReserve();
         group.MapGet("/csv", (MemberForms forms, AudienceClient audience, HttpContext context) =>
             forms.ExportAsync(audience, context)
         );
@@ -35,22 +38,24 @@ internal static class MembershipRoutes
         group.MapPost("/tier", (IFormCollection form, TierForms forms) => forms.SaveAsync(form));
         group.MapPost("/options", (IFormCollection form, TierForms forms) => forms.SaveOptionsAsync(form));
         group.MapGet("/import", (string? done) => PageResults.Render<MemberImportPage>(new { done }));
-        group.MapPost("/import", (MemberImportForms forms) => forms.ImportMembersAsync());
+        group.MapPost("/import", (MemberImportForms forms) => forms.ImportMembersAsync()).RequireSpareDisk();
         group.MapPost("/import/tiers", (MemberImportForms forms) => forms.ImportTiersAsync());
         group.MapGet("/{id}", (string id, string? done, MemberForms forms) => forms.ShowAsync(id, done));
         group.MapPost("/{id}/grant", (string id, IFormCollection form, MemberForms forms) =>
             forms.GrantAsync(id, form)
         );
-        group.MapPost("/{id}/revoke", (string id, string tier, GrantOrigin origin, MemberForms forms) =>
-            forms.RevokeAsync(id, tier, origin)
-        );
+        group
+            .MapPost("/{id}/revoke", (string id, string tier, GrantOrigin origin, MemberForms forms) =>
+                forms.RevokeAsync(id, tier, origin)
+            )
+            .AllowDiskReserve();
         group.MapPost("/{id}/address", (string id, IFormCollection form, MemberForms forms) =>
             forms.MoveAsync(id, form.GetText("email"))
         );
         group.MapPost("/{id}/link", (string id, IFormCollection form, MemberForms forms) =>
             forms.LinkAsync(id, form.GetText("customer"))
         );
-        group.MapPost("/{id}/erase", (string id, MemberForms forms) => forms.EraseAsync(id));
+        group.MapPost("/{id}/erase", (string id, MemberForms forms) => forms.EraseAsync(id)).AllowDiskReserve();
     }
 
     /// <summary>An endpoint filter that explains a site without Audience.</summary>

@@ -1,5 +1,6 @@
 using Broadsheet.Clients;
 using Broadsheet.Clients.Audience;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 
@@ -39,9 +40,11 @@ internal static class NewsletterRoutes
         group.MapGet("/sendings/{id}", (string id, string? after, string? done, SendingForms forms) =>
             forms.ShowResultsAsync(id, after, done)
         );
-        group.MapPost("/sendings/{id}/{order}", (string id, SendingAction order, SendingForms forms) =>
-            forms.ActAsync(id, order)
-        );
+        group
+            .MapPost("/sendings/{id}/{order}", (string id, SendingAction order, SendingForms forms) =>
+                forms.ActAsync(id, order)
+            )
+            .AllowDiskReserve();
         var administered = group.MapGroup("").Require(Permissions.Administer);
         administered.MapPost("/release", (SendingForms forms) => forms.ReleaseAsync());
         NewsletterForms.Map(administered);

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -15,19 +16,25 @@ internal sealed class ReaderForms(AudienceClient audience, AuditLog audit, Actor
     public static void Map(RouteGroupBuilder group)
     {
         group.MapGet("", (string? done, ReaderForms forms) => forms.ShowAsync("", done));
-        group.MapPost("", (IFormCollection form, ReaderForms forms) => forms.ShowAsync(form.GetText("q")));
+        group
+            .MapPost("", (IFormCollection form, ReaderForms forms) => forms.ShowAsync(form.GetText("q")))
+            .AllowDiskReserve();
         group.MapGet("/csv", (ReaderForms forms) => forms.ExportAsync());
         group.MapGet("/import", () => PageResults.Render<ReaderImportPage>());
-        group.MapPost("/import", (ReaderImportForm form) => form.ImportAsync());
-        group.MapPost("/{id}/block", (string id, AudienceClient audience, ReaderForms forms) =>
-            forms.FinishAsync(audience.SetBlockedAsync(id, true), "blocked")
-        );
+        group.MapPost("/import", (ReaderImportForm form) => form.ImportAsync()).RequireSpareDisk();
+        group
+            .MapPost("/{id}/block", (string id, AudienceClient audience, ReaderForms forms) =>
+                forms.FinishAsync(audience.SetBlockedAsync(id, true), "blocked")
+            )
+            .AllowDiskReserve();
         group.MapPost("/{id}/unblock", (string id, AudienceClient audience, ReaderForms forms) =>
             forms.FinishAsync(audience.SetBlockedAsync(id, false), "unblocked")
         );
-        group.MapPost("/{id}/erase", (string id, AudienceClient audience, ReaderForms forms) =>
-            forms.FinishAsync(audience.EraseReaderAsync(id), "erased")
-        );
+        group
+            .MapPost("/{id}/erase", (string id, AudienceClient audience, ReaderForms forms) =>
+                forms.FinishAsync(audience.EraseReaderAsync(id), "erased")
+            )
+            .AllowDiskReserve();
     }
 
     private async Task<IResult> ShowAsync(string search, string? done = null)

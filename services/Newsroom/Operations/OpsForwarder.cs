@@ -1,5 +1,6 @@
 using System.Net;
 using Broadsheet.Clients.Ingestion;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -22,6 +23,7 @@ internal sealed class OpsForwarder(IngestionClient api, AuditLog audit, Actor ac
                 .MapMethods(path, [HttpMethods.Get, HttpMethods.Post], (HttpContext context, OpsForwarder forwarder) =>
                     forwarder.ForwardAsync(context)
                 )
+                .AllowDiskReserve()
                 .Require(Permissions.Administer);
     }
 

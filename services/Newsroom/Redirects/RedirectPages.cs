@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -27,7 +28,7 @@ internal sealed class RedirectPages(IngestionClient api, AuditLog audit, Actor a
         group.MapPost("/csv", (RedirectPages page) => page.ImportAsync());
         group.MapGet("/{id}", (string id, RedirectPages page) => page.ShowAsync(id));
         group.MapPost("/{id}", (string id, RedirectPages page) => page.SaveAsync(id));
-        group.MapPost("/{id}/delete", (string id, RedirectPages page) => page.DeleteAsync(id));
+        group.MapPost("/{id}/delete", (string id, RedirectPages page) => page.DeleteAsync(id)).AllowDiskReserve();
     }
 
     private async Task<IResult> ShowListAsync(

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -23,7 +24,7 @@ internal static class ThemeForms
     {
         settings.MapPost("/themes", SubmitAsync);
         settings.MapGet("/themes", () => Results.Redirect(SettingsGroup.Design.Url));
-        settings.MapPost("/themes/delete", DeleteAsync);
+        settings.MapPost("/themes/delete", DeleteAsync).AllowDiskReserve();
         settings.MapGet("/themes/{id}/zip", (string id, HttpContext context, IngestionClient api) =>
             api.Settings.DownloadThemeAsync(context, id, PageResults.Error)
         );

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -28,7 +29,7 @@ internal sealed class SponsorForms(IngestionClient api, AuditLog audit, Actor ac
         group.MapPost("/new", (SponsorForms forms) => forms.SaveAsync(""));
         group.MapGet("/{id}", (string id, SponsorForms forms) => forms.ShowAsync(id));
         group.MapPost("/{id}", (string id, SponsorForms forms) => forms.SaveAsync(id));
-        group.MapPost("/{id}/delete", (string id, SponsorForms forms) => forms.DeleteAsync(id));
+        group.MapPost("/{id}/delete", (string id, SponsorForms forms) => forms.DeleteAsync(id)).AllowDiskReserve();
     }
 
     private async Task<IResult> ListAsync()

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts;
@@ -38,9 +39,11 @@ internal sealed class StaticPageForms(
         group.MapPost("/{id}/merge", (string id, StaticPageForms forms) =>
             forms.ReadFormAsync(fields => forms.RemoveAsync(id, fields, isMerge: true))
         );
-        group.MapPost("/{id}/delete", (string id, StaticPageForms forms) =>
-            forms.ReadFormAsync(fields => forms.RemoveAsync(id, fields, isMerge: false))
-        );
+        group
+            .MapPost("/{id}/delete", (string id, StaticPageForms forms) =>
+                forms.ReadFormAsync(fields => forms.RemoveAsync(id, fields, isMerge: false))
+            )
+            .AllowDiskReserve();
     }
 
     /// <summary>The URL of an action on a page.</summary>

@@ -1,3 +1,4 @@
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -29,7 +30,9 @@ internal static class TermRoutes
             group.MapPost("/{id}/merge", (string id, IFormCollection form, TermForms forms) =>
                 forms.MergeAsync(area, id, form)
             );
-            group.MapPost("/{id}/delete", (string id, TermForms forms) => forms.DeleteAsync(area, id));
+            group
+                .MapPost("/{id}/delete", (string id, TermForms forms) => forms.DeleteAsync(area, id))
+                .AllowDiskReserve();
             if (area.Kind != TermKind.Author)
                 continue;
             group.MapGet("/{id}/photo", ServePhoto);

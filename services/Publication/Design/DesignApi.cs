@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Publication.Settings;
 using Broadsheet.Site;
 using Broadsheet.Site.Design;
@@ -18,6 +19,7 @@ internal static class DesignApi
         var api = operators.MapGroup("/site");
         api.MapGet("/themes", ListAsync).WithSummary("List the shipped themes and the uploaded versions");
         api.MapPost("/themes", UploadAsync)
+            .RequireSpareDisk()
             .Audit("theme.uploaded")
             .Accepts<byte[]>("application/zip", "*/*")
             .WithSummary("Check and store a theme; readers get it once it is activated")
@@ -41,6 +43,7 @@ internal static class DesignApi
             .ProducesProblem(404)
             .ProducesProblem(409);
         api.MapPost("/settings/fonts", UploadFontAsync)
+            .RequireSpareDisk()
             .Accepts<byte[]>("font/woff2", "font/woff", "font/ttf", "font/otf", "*/*")
             .WithSummary("Upload a font; pages use it once the setting fonts has its id")
             .Produces<UploadedFont>(StatusCodes.Status201Created)

@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
+using Broadsheet.Hosting.Disk;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -13,6 +14,7 @@ internal static class ConversionsApi
     public static void MapConversions(this RouteGroupBuilder api)
     {
         api.MapPost("/recordings/{id}/conversion", RetryAsync)
+            .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithSummary("Queue a recording whose conversion has failed or never ran")
             .ProducesProblem(404)
@@ -23,6 +25,7 @@ internal static class ConversionsApi
                 (string? after, bool? allowLoss, MediaClient media, CancellationToken cancellation) =>
                     RespondAsync(media.PrepareRecordingsAsync(after, allowLoss == true, cancellation))
             )
+            .RequireSpareDisk()
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary(
@@ -48,6 +51,7 @@ internal static class ConversionsApi
     private static void MapOriginals(RouteGroupBuilder one)
     {
         one.MapPost("/reconversion", ReconvertAsync)
+            .RequireSpareDisk()
             .Accepts<ReconversionOrder>(isOptional: true, "application/json")
             .WithSummary("Convert a recording again from its original, with other sound tracks if you name them")
             .ProducesProblem(400)
@@ -70,6 +74,7 @@ internal static class ConversionsApi
                 (string id, bool? dryRun, HttpRequest request, MediaClient media, CancellationToken cancellation) =>
                     RespondAsync(media.RecoverAsync(id, request.Body, dryRun == true, cancellation))
             )
+            .RequireSpareDisk()
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithMetadata(new DisableRequestSizeLimitAttribute())

@@ -3,6 +3,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -17,6 +18,7 @@ internal static class MediaApi
     public static void MapMedia(this RouteGroupBuilder api)
     {
         api.MapPost("/media/move", MoveAsync)
+            .AllowDiskReserve()
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("Move some pictures to S3; repeat the request with after=NEXT until the response has no next")
@@ -24,6 +26,7 @@ internal static class MediaApi
             .ProducesProblem(409)
             .ProducesProblem(503);
         api.MapPost("/media", PostAsync)
+            .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             // Other pictures must reach the handler too, which names their format and says what to do.
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -14,6 +15,7 @@ internal static class RecordingsApi
     public static void MapRecordings(this RouteGroupBuilder api)
     {
         api.MapPost("/recordings", PostAsync)
+            .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "video/mp4", "video/webm", "audio/mpeg", "*/*")
@@ -32,6 +34,7 @@ internal static class RecordingsApi
             .ProducesProblem(422)
             .ProducesProblem(503);
         api.MapPost("/media/documents", PostAsync)
+            .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "application/pdf", "*/*")

@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -12,6 +13,7 @@ internal static class UploadsApi
     public static void MapUploads(this RouteGroupBuilder api)
     {
         api.MapPost("/uploads", BeginAsync)
+            .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithSummary("Begin to upload a recording or an export in parts")
             .WithDescription(
@@ -29,6 +31,7 @@ internal static class UploadsApi
             .RequireScope(KeyScope.Write)
             .WithSummary("Read the offset at which an upload continues");
         one.MapPatch("", AppendAsync)
+            .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("application/octet-stream", "*/*")

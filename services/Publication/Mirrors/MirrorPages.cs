@@ -1,5 +1,6 @@
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using static Broadsheet.Api.Ops.OpsPage;
 
 namespace Broadsheet.Publication.Mirrors;
@@ -15,11 +16,13 @@ internal static class MirrorPages
             (string host, OpsRequest request, MirrorService mirrors, MirrorChecker checks) =>
                 SwitchAsync(host, on: true, request, mirrors, checks)
         );
-        pages.MapPost(
-            "/mirrors/{host}/off",
-            (string host, OpsRequest request, MirrorService mirrors, MirrorChecker checks) =>
-                SwitchAsync(host, on: false, request, mirrors, checks)
-        );
+        pages
+            .MapPost(
+                "/mirrors/{host}/off",
+                (string host, OpsRequest request, MirrorService mirrors, MirrorChecker checks) =>
+                    SwitchAsync(host, on: false, request, mirrors, checks)
+            )
+            .AllowDiskReserve();
     }
 
     private static async Task<IResult> SwitchAsync(

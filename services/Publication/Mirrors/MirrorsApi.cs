@@ -1,5 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Publication.Mirrors;
@@ -21,6 +22,7 @@ internal static class MirrorsApi
             )
             .WithSummary("List all mirrors, and whether each is enabled and reachable");
         api.MapPut("/mirrors/{host}", PutAsync)
+            .AllowDiskReserve()
             .Accepts<MirrorSettings>("application/json")
             .WithSummary("Enable or disable a mirror immediately")
             .ProducesProblem(400)

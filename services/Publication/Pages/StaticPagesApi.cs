@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Web;
 
 namespace Broadsheet.Publication.Pages;
@@ -44,6 +45,7 @@ internal static class StaticPagesApi
             .WithSummary("Read a static page")
             .Produces<StaticPageReport>();
         one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor) => SaveAsync(id, request, editor))
+            .AllowDiskReserve()
             .WithSummary("Change, rename, hide, publish or unpublish a static page")
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<PageRequest>("application/json", "application/merge-patch+json")

@@ -141,8 +141,7 @@ internal sealed partial class ArticleIndex : IDisposable
     {
         if (checkpoint is { } asOf)
             writer.SetCommitData(CreateCommitData(asOf, Progress));
-        if (writer.HasUncommittedChanges())
-            writer.Commit();
+        writer.TryCommit();
     }
 
     /// <summary>The progress of an unfinished read of the whole export; null if there is none.</summary>
@@ -179,8 +178,10 @@ internal sealed partial class ArticleIndex : IDisposable
     {
         versions.Dispose();
         searchers.Dispose();
-        writer.Commit();
-        writer.Dispose(waitForMerges: false);
+        if (writer.TryCommit())
+            writer.Dispose(waitForMerges: false);
+        else
+            writer.Rollback();
         folder.Dispose();
         changed.Dispose();
     }

@@ -97,7 +97,10 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
     )
     {
         var status = (int)response.StatusCode;
-        if (status >= 500 && !request.ExplainedStatuses.Contains(status))
+        if (
+            status is >= 500 and not StatusCodes.Status507InsufficientStorage
+            && !request.ExplainedStatuses.Contains(status)
+        )
             return outage;
         // The server itself rejects a malformed request without a body.
         var problem =

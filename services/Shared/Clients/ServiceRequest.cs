@@ -15,6 +15,6 @@ public sealed record ServiceRequest(HttpMethod Method, string Path, object? Body
     /// <summary>Adds headers.</summary>
     public Action<HttpRequestMessage>? Prepare { get; init; }
 
-    /// <summary>Statuses from 500 up whose explanation is passed on. The others count as an outage.</summary>
+    /// <summary>Statuses from 500 up, besides 507, whose explanation is passed on. Others are an outage.</summary>
     public IReadOnlyList<int> ExplainedStatuses { get; init; } = [];
 }

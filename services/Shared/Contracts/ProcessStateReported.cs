@@ -35,6 +35,9 @@ public sealed record ProcessStateReported
     /// <summary>The outside services that it uses; null from earlier releases.</summary>
     public IReadOnlyList<OutsideServiceStatus>? OutsideServices { get; init; }
 
+    /// <summary>The disk that has its data; null if it keeps none, or does not tell.</summary>
+    public DiskUsage? Disk { get; init; }
+
     /// <summary>Whether this is the last report, because the process stops.</summary>
     public bool IsStopping { get; init; }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Outside;
@@ -35,6 +36,7 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
             [
                 .. services.GetServices<OutsideService>().Select(outside => outside.ReadStatus(services)),
             ],
+            Disk = services.GetService<DiskForecast>()?.ReadUsage(),
             Backends = backends.Count > 0 ? backends : null,
         };
     }

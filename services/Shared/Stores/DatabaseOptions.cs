@@ -1,6 +1,6 @@
 namespace Broadsheet.Stores;
 
-/// <summary>Settings of MongoDB, section <c>Database</c>.</summary>
+/// <summary>Settings of the databases, section <c>Database</c>.</summary>
 public sealed class DatabaseOptions
 {
     /// <summary>
@@ -8,4 +8,13 @@ public sealed class DatabaseOptions
     /// the action <c>enableSharding</c>. Switching it off again unshards nothing.
     /// </summary>
     public bool Shard { get; set; }
+
+    /// <summary>
+    /// Lost stores that may begin empty, separated by commas, such as <c>audience,media</c>. Set it for one start only.
+    /// </summary>
+    public string? StartWithout { get; set; }
+
+    /// <summary>Whether <see cref="StartWithout"/> names a store.</summary>
+    public bool IsGivenUp(string store) =>
+        (StartWithout ?? "").Split(',', StringSplitOptions.TrimEntries).Contains(store);
 }

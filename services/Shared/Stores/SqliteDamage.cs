@@ -19,7 +19,7 @@ public static partial class SqliteDamage
 
     /// <summary>
     /// Looks for damage and returns the file. Checks small files only, because a large one would delay each start too
-    /// long.
+    /// long. <see cref="SqliteIntegrity"/> checks the others later.
     /// </summary>
     /// <exception cref="SqliteException">The file is damaged.</exception>
     public static SqliteDatabase Check(SqliteDatabase file, string path)

@@ -25,6 +25,7 @@ public sealed partial class SqliteDatabase : IDisposable
     private readonly ReaderWriterLockSlim truncationLock = new(LockRecursionPolicy.SupportsRecursion);
     private readonly Lock writeLock = new();
     private readonly SqliteConnection writer;
+    private readonly SqliteReserve reserve;
     private readonly ConcurrentBag<SqliteConnection> readers = [];
     private readonly RequestBatcher<Action<SqliteConnection>, Exception?> writes;
     private volatile bool disposed;
@@ -49,6 +50,8 @@ public sealed partial class SqliteDatabase : IDisposable
         }.ToString();
         log = path + "-wal";
         writer = Open();
+        reserve = new(path, writer);
+        Integrity = new(Open);
         writes = new((works, _) => Task.FromResult(Write(works)), MaxBatchSize);
         try
         {
@@ -60,6 +63,8 @@ public sealed partial class SqliteDatabase : IDisposable
             throw;
         }
     }
+
+    internal SqliteIntegrity Integrity { get; }
 
     /// <summary>
     /// Opens a file whose data exists nowhere else. A damaged file is left as it is and refused with a sentence.
@@ -114,12 +119,14 @@ public sealed partial class SqliteDatabase : IDisposable
 
     private void SetUp(string path, string schema, IReadOnlyList<string> upgrades, ILogger? logger)
     {
+        // The first access creates the log and its index.
+        reserve.Write(() => Execute(writer, "PRAGMA journal_mode = WAL"));
         // FULL makes each commit reach the disk before it returns, so that accepted articles survive a power cut; on
         // macOS only with fullfsync. The log is written back after 16 MB instead of 4, because a flood writes the same
         // pages many times.
         Execute(
             writer,
-            "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; "
+            "PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; "
                 + "PRAGMA cache_size = -48000; PRAGMA wal_autocheckpoint = 4000;"
         );
         // An erased article must leave no words in free pages, those of its earlier writes included.
@@ -159,9 +166,7 @@ public sealed partial class SqliteDatabase : IDisposable
             Execute(writer, "PRAGMA synchronous = NORMAL");
             try
             {
-                using var transaction = writer.BeginTransaction();
-                Execute(writer, statement);
-                transaction.Commit();
+                Commit(() => Execute(writer, statement));
             }
             finally
             {
@@ -185,7 +190,10 @@ public sealed partial class SqliteDatabase : IDisposable
     {
         var result = default(T);
         if (await writes.SubmitAsync(connection => result = work(connection), cancellation) is { } failure)
+        {
+            Integrity.NoteFailure(failure);
             ExceptionDispatchInfo.Throw(failure);
+        }
         return result!;
     }
 
@@ -224,16 +232,8 @@ public sealed partial class SqliteDatabase : IDisposable
             // Runs each again with a savepoint. Savepoints cost as much as the work, so the first attempt has none.
             Commit(() => failures = [.. works.Select(Attempt)]);
         }
-        if (new FileInfo(log) is { Exists: true, Length: > MaxLogBytes })
-            TruncateLog();
+        LimitLog();
         return failures;
-
-        void Commit(Action all)
-        {
-            using var transaction = writer.BeginTransaction();
-            all();
-            transaction.Commit();
-        }
 
         Exception? Attempt(Action<SqliteConnection> work)
         {
@@ -255,17 +255,39 @@ public sealed partial class SqliteDatabase : IDisposable
         }
     }
 
+    private void Commit(Action work) =>
+        reserve.Write(() =>
+        {
+            using var transaction = writer.BeginTransaction();
+            work();
+            transaction.Commit();
+        });
+
     /// <summary>Writes the log back and empties it, so that it keeps nothing of deleted data.</summary>
     public void EmptyLog()
     {
         lock (writeLock)
-            TruncateLog();
+            reserve.Write(TruncateLog);
+    }
+
+    private void LimitLog()
+    {
+        try
+        {
+            if (!Integrity.IsChecking && new FileInfo(log) is { Exists: true, Length: > MaxLogBytes })
+                TruncateLog();
+        }
+        catch (SqliteException exception) when (SqliteReserve.IsNeeded(exception))
+        {
+            // The writes are safe in the log, so their callers must not hear of a failure.
+        }
     }
 
     // SQLite restarts the log only when nobody reads from it. In a flood somebody always does, so the log would grow
     // and slow down every read. So reads are held up for a moment from time to time.
     private void TruncateLog()
     {
+        using var pause = Integrity.Interrupt();
         // Does most of the work while others still read.
         Execute(writer, "PRAGMA wal_checkpoint(PASSIVE)");
         truncationLock.EnterWriteLock();
@@ -289,6 +311,11 @@ public sealed partial class SqliteDatabase : IDisposable
             try
             {
                 return work(connection);
+            }
+            catch (SqliteException exception)
+            {
+                Integrity.NoteFailure(exception);
+                throw;
             }
             finally
             {

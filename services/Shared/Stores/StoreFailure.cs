@@ -17,13 +17,9 @@ internal readonly record struct StoreFailure(int Status, string Detail)
     private const int SqliteBusy = 5;
     private const int SqliteReadOnly = 8;
     private const int SqliteIoError = 10;
-    private const int SqliteFull = 13;
     private const int SqliteCannotOpen = 14;
 
-    // MongoDB's OutOfDiskSpace; and ENOSPC and EDQUOT of Linux, EDQUOT of macOS, ERROR_HANDLE_DISK_FULL and
-    // ERROR_DISK_FULL of Windows.
     private const int MongoOutOfDiskSpace = 14031;
-    private static readonly int[] FullDisk = [28, 122, 69, unchecked((int)0x80070027), unchecked((int)0x80070070)];
 
     // What a router answers for a shard that it cannot use: HostUnreachable, HostNotFound, WriteConcernFailed,
     // NetworkTimeout, ShutdownInProgress, FailedToSatisfyReadPreference, PrimarySteppedDown,
@@ -86,12 +82,12 @@ internal readonly record struct StoreFailure(int Status, string Detail)
         {
             null => null,
             DiskFullException => Full,
-            SqliteException { SqliteErrorCode: SqliteFull } => Full,
+            SqliteException sqlite when SqliteReserve.IsNeeded(sqlite) => Full,
             SqliteException { SqliteErrorCode: SqliteBusy or SqliteReadOnly or SqliteIoError or SqliteCannotOpen } =>
                 Unavailable,
             // Storage's response to Ingestion.
             HttpRequestException { StatusCode: HttpStatusCode.InsufficientStorage } => Full,
-            IOException io when FullDisk.Contains(io.HResult) => Full,
+            IOException io when DiskFullException.IsReason(io) => Full,
             MongoException mongo when ListCodes(mongo).Contains(MongoOutOfDiskSpace) => Full,
             MongoException
                 when exception.Message.Contains("No space left on device", StringComparison.OrdinalIgnoreCase) => Full,

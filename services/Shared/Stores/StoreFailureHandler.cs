@@ -16,7 +16,7 @@ internal sealed class StoreFailureHandler(DiskSpaceMonitor disk, MongoMonitor? m
     {
         if (StoreFailure.FromException(exception) is not { } failure)
             return false;
-        if (failure.IsFull && exception is not DiskFullException)
+        if (failure.IsFull && exception is not (DiskFullException or HttpRequestException))
             disk.ReportFullDisk(exception.Message);
         if (failure == StoreFailure.Unavailable && monitor?.IsRefusing == true)
             failure = StoreFailure.Refused;

@@ -1,7 +1,7 @@
 using Broadsheet.Hosting;
-using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Stores.Inventory;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -84,6 +84,9 @@ public static class StoreRegistration
     public static void AddDatabase(this IHostApplicationBuilder builder, string service)
     {
         builder.AddStoreFailures();
+        builder.AddPrimaryStore(
+            new(service) { Open = services => services.GetRequiredKeyedService<SqliteDatabase>(service) }
+        );
         if (builder.Configuration.GetMongoConnection() is { } connection)
         {
             builder.Services.AddKeyedSingleton(service, (_, _) => MongoDatabase.Open(connection, service));
@@ -97,9 +100,8 @@ public static class StoreRegistration
             return;
         }
         builder.Services.AddKeyedSingleton(service, (services, _) =>
-            SqliteDatabase.OpenPrimary(services.GetRequiredService<DataFolder>().GetFilePath($"{service}.db"), "")
+            SqliteDatabase.OpenPrimary(services.GetRequiredService<FileInventory>().GetPath(service), "")
         );
-        builder.AddStartCheck(services => services.GetRequiredKeyedService<SqliteDatabase>(service));
     }
 
     /// <summary>Adds a store in whichever database is registered with the service's name as its key.</summary>

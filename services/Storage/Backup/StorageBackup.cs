@@ -7,6 +7,7 @@ using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Media;
 using MassTransit;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Storage.Backup;
 
@@ -152,12 +153,26 @@ internal static class StorageBackup
 
     public static void MapStorageBackup(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(
-            $"/backup/pictures/{PictureId}",
-            async (string id, IMediaStore store, CancellationToken cancellation) =>
-                await store.FindMasterAsync(id, cancellation) is { } master ? Results.Bytes(master) : Results.NotFound()
-        );
+        routes.MapGet($"/backup/pictures/{PictureId}", ReadPictureAsync);
         routes.MapPut($"/backup/pictures/{PictureId}", SavePictureAsync).WithMetadata(BackupRoutes.BodyLimit);
+    }
+
+    // Status 409 tells the tool to keep its own copy.
+    private static async Task<IResult> ReadPictureAsync(
+        string id,
+        IMediaStore store,
+        [FromServices] LostMediaFinder losses,
+        CancellationToken cancellation
+    )
+    {
+        if (await store.FindMasterAsync(id, cancellation) is { Length: > 0 } master)
+            return Results.Bytes(master);
+        if (!await losses.IsLostPictureAsync(id, cancellation))
+            return Results.NotFound();
+        return Results.Problem(
+            $"The site has lost the picture {id}. See docs/runbooks/lost-data.md.",
+            statusCode: StatusCodes.Status409Conflict
+        );
     }
 
     // Renditions are made when readers ask for them, because making all of them at once would take hours.

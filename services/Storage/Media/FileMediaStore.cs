@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 
 namespace Broadsheet.Storage.Media;
@@ -40,9 +41,12 @@ internal sealed class FileMediaStore(string folder) : ILocalMediaStore
             ? JsonSerializer.Deserialize<Medium>(json, JsonDefaults.Options)
             : null;
 
+    public Task<bool> IsCompleteAsync(string id, CancellationToken cancellation) =>
+        Task.FromResult(HasContent(id, MediumName) && HasContent(id, MasterName));
+
     public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
     {
-        if (File.Exists(GetPath(medium.Id, MediumName)) || IsKilled(medium.Id))
+        if (await IsCompleteAsync(medium.Id, cancellation) || IsKilled(medium.Id))
             return;
         await WriteFileAsync(medium.Id, MasterName, master, cancellation);
         await WriteFileAsync(
@@ -121,6 +125,8 @@ internal sealed class FileMediaStore(string folder) : ILocalMediaStore
             ? JsonSerializer.Deserialize<KilledPicture>(json, JsonDefaults.Options)
             : null;
 
+    private bool HasContent(string id, string name) => new FileInfo(GetPath(id, name)) is { Exists: true, Length: > 0 };
+
     private bool IsKilled(string id) => File.Exists(GetPath(id, KilledName));
 
     // Also after each write: the picture may have been killed meanwhile.
@@ -173,11 +179,21 @@ internal sealed class FileMediaStore(string folder) : ILocalMediaStore
     {
         var path = GetPath(id, name);
         var temporaryPath = $"{path}.{Guid.NewGuid():N}";
-        await using (var file = CreateFile(temporaryPath))
-        {
-            await file.WriteAsync(content, cancellation);
-            file.Flush(flushToDisk: true);
-        }
+        for (var slices = 0; ; slices++)
+            try
+            {
+                await using var file = CreateFile(temporaryPath);
+                await file.WriteAsync(content, cancellation);
+                file.Flush(flushToDisk: true);
+                break;
+            }
+            catch (IOException exception) when (DiskFullException.IsReason(exception))
+            {
+                DeleteFiles(id, [Path.GetFileName(temporaryPath)]);
+                var mayUseBallast = name == KilledName && slices < Ballast.MaxSlices;
+                if (!mayUseBallast || !Ballast.TryRelease(Path.GetDirectoryName(folder)!))
+                    throw;
+            }
         try
         {
             File.Move(temporaryPath, path, overwrite: true);

@@ -3,6 +3,10 @@ namespace Broadsheet.Storage.Media;
 /// <summary>The store that a site has without S3: files, or GridFS.</summary>
 internal interface ILocalMediaStore : IMediaStore
 {
+    /// <summary>Whether a medium is stored together with its master.</summary>
+    async Task<bool> IsCompleteAsync(string id, CancellationToken cancellation) =>
+        await FindAsync(id, cancellation) is not null;
+
     /// <summary>The names of the finished renditions of a medium.</summary>
     Task<IReadOnlyList<string>> ListRenditionsAsync(string id, CancellationToken cancellation);
 

@@ -60,6 +60,8 @@ internal static class MediaRegistration
                 IsProblemPublic = true,
             }
         );
+        services.AddSingleton<LostMediaFinder>().AddJob<LostMediaCheck>();
+        builder.AddWarning("lost media", provider => provider.GetRequiredService<LostMediaCheck>().Warning);
         var localName = builder.Configuration.GetMongoConnection() is null ? "files" : "GridFS";
         services.AddSingleton(new Backend("media", settings?.Location ?? localName));
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
@@ -33,6 +34,8 @@ internal static class MediaRoutes
         routes.MapPost("/articles/media/move", MediaMover.HandleAsync);
         routes
             .MapPut($"/articles/media/{Id}", SaveMediumAsync)
+            // Not among the first to stop, or an accepted article would lose its pictures.
+            .WithMetadata(WritePriority.Normal)
             .WithMetadata(new Microsoft.AspNetCore.Mvc.RequestSizeLimitAttribute(MaxMasterBytes));
     }
 

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Threading.RateLimiting;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -11,12 +12,14 @@ namespace Broadsheet.Storage.Media;
 
 /// <summary>
 /// Creates missing renditions. Concurrent requests for one rendition share one job, and clients take turns. A job
-/// without waiting clients is cancelled, unless it has started: then it is finished and stored.
+/// without waiting clients is cancelled, unless it has started: then it is finished and stored. On a nearly full disk,
+/// renditions are served without being stored.
 /// </summary>
 internal sealed partial class RenditionService(
     IMediaStore store,
     IOptions<StorageOptions> options,
-    ILogger<RenditionService> logger
+    ILogger<RenditionService> logger,
+    DiskSpaceMonitor? disk = null
 ) : IDisposable
 {
     // Enough for the pictures of several pages. Further clients are told to retry, because browsers would time out.
@@ -152,11 +155,11 @@ internal sealed partial class RenditionService(
     }
 
     /// <summary>
-    /// Creates a rendition when no client waits for one. Returns the time that it took, or null if it existed.
+    /// Creates a rendition when no client waits for one. Returns the time that it took, or null if none was made.
     /// </summary>
     public async Task<TimeSpan?> CreateWhenIdleAsync(Medium medium, Rendition rendition, CancellationToken cancellation)
     {
-        if (await store.FindRenditionAsync(medium.Id, rendition.Name, cancellation) is not null)
+        if (!HasRoom() || await store.FindRenditionAsync(medium.Id, rendition.Name, cancellation) is not null)
             return null;
         using var slot = await slots.WaitUntilIdleAsync(cancellation);
         var started = Stopwatch.GetTimestamp();
@@ -174,7 +177,8 @@ internal sealed partial class RenditionService(
             return null;
         var started = Stopwatch.GetTimestamp();
         var content = await Task.Run(() => RenditionEncoder.Encode(medium, master, rendition)!);
-        await store.SaveRenditionAsync(medium.Id, rendition.Name, content, CancellationToken.None);
+        if (HasRoom())
+            await store.SaveRenditionAsync(medium.Id, rendition.Name, content, CancellationToken.None);
         // The picture may have been killed or erased meanwhile.
         if (await store.FindAsync(medium.Id, CancellationToken.None) is null)
         {
@@ -192,6 +196,8 @@ internal sealed partial class RenditionService(
         );
         return content;
     }
+
+    private bool HasRoom() => disk?.HasRoom(WritePriority.Bulk) != false;
 
     public void Dispose() => clientLimiter.Dispose();
 

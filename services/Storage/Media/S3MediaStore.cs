@@ -36,10 +36,16 @@ internal sealed partial class S3MediaStore(
     public async Task<Medium?> FindAsync(string id, CancellationToken cancellation) =>
         await local.FindAsync(id, cancellation) ?? (await FindRemoteAsync(id, cancellation))?.Medium;
 
+    /// <summary>Whether a picture is neither stored nor killed. It trusts the catalog, and does not ask S3.</summary>
+    public async Task<bool> IsAbsentAsync(string id, CancellationToken cancellation) =>
+        !await local.IsCompleteAsync(id, cancellation)
+        && await FindRemoteAsync(id, cancellation) is null
+        && await FindKilledAsync(id, cancellation) is null;
+
     public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
     {
         var id = medium.Id;
-        if (await FindAsync(id, cancellation) is not null || await FindKilledAsync(id, cancellation) is not null)
+        if (!await IsAbsentAsync(id, cancellation))
             return;
         if (bucket is null || !await TryUploadAsync(bucket, id, master, cancellation))
         {

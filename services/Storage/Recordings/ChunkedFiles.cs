@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.S3;
 using Broadsheet.Stores.Documents;
 
@@ -11,7 +12,8 @@ internal sealed class ChunkedFiles(
     DocumentCollection<LooseChunks> loose,
     IChunkStore local,
     TimeProvider time,
-    S3Bucket? bucket = null
+    S3Bucket? bucket = null,
+    DiskSpaceMonitor? disk = null
 )
 {
     /// <summary>Time after which loose chunks are deleted. It is longer than any upload in one request.</summary>
@@ -89,6 +91,8 @@ internal sealed class ChunkedFiles(
             size += chunk.Length;
             if (size > Recording.MaxBytes)
                 return null;
+            // One file can be larger than all the space that was free when it began.
+            disk?.RequireRoom(WritePriority.Normal);
             hash.AppendData(chunk);
             await GetStore(file.IsInS3).WriteAsync(file.Id, index++, chunk, cancellation);
         }

@@ -30,6 +30,9 @@ internal sealed class FileChunkStore(string folder) : IChunkStore
         }
     }
 
+    public Task<bool> HasChunksAsync(string file, int count, CancellationToken cancellation) =>
+        Task.FromResult(Enumerable.Range(0, count).All(index => File.Exists(GetPath(file, index))));
+
     public Task DeleteAsync(string file, CancellationToken cancellation)
     {
         try

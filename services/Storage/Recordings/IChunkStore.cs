@@ -15,6 +15,10 @@ internal interface IChunkStore
     /// <summary>A chunk, or null if it is not stored.</summary>
     Task<byte[]?> ReadAsync(string file, int index, CancellationToken cancellation);
 
+    /// <summary>Whether a file has its chunks. A store that cannot look at each cheaply reads the last.</summary>
+    async Task<bool> HasChunksAsync(string file, int count, CancellationToken cancellation) =>
+        count == 0 || await ReadAsync(file, count - 1, cancellation) is not null;
+
     /// <summary>Deletes all chunks of a file.</summary>
     Task DeleteAsync(string file, CancellationToken cancellation);
 }

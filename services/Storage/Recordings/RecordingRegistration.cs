@@ -1,8 +1,8 @@
-using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Storage.Media;
 using Broadsheet.Storage.Recordings.Conversions;
 using Broadsheet.Stores;
+using Broadsheet.Stores.Inventory;
 using MongoDB.Driver;
 
 namespace Broadsheet.Storage.Recordings;
@@ -23,7 +23,7 @@ internal static class RecordingRegistration
         services.AddSingleton(provider => MediaRegistration.Open(provider, LooseChunks.Schema));
         if (builder.Configuration.GetMongoConnection() is null)
             services.AddSingleton<IChunkStore>(provider => new FileChunkStore(
-                provider.GetRequiredService<DataFolder>().GetFolderPath("recordings")
+                provider.GetRequiredService<FileInventory>().GetPath("recordings")
             ));
         else
             services.AddSingleton<IChunkStore>(provider => new MongoChunkStore(

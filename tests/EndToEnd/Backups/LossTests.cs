@@ -25,6 +25,7 @@ public sealed class LossTests
         await site.Server.StopAsync();
         foreach (var file in Directory.GetFiles(site.Data, "newsroom.db*"))
             File.Delete(file);
+        site.Settings["Database__StartWithout"] = "newsroom";
         await site.RestartAsync();
 
         Assert.Contains("it has lost data", await origin.RunAsync(2, "backup", folder));

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 
-/// <summary>A disk of 24 MB at a folder, which tests fill and clear.</summary>
+/// <summary>A small disk at a folder, which tests fill and clear.</summary>
 public sealed class SmallDisk : IAsyncDisposable
 {
     private readonly string folder;
@@ -12,7 +12,7 @@ public sealed class SmallDisk : IAsyncDisposable
     private SmallDisk(string folder) => (this.folder, filler) = (folder, Path.Combine(folder, "filler"));
 
     /// <summary>Mounts it. Skips the test where that is not possible.</summary>
-    public static async Task<SmallDisk> MountAsync(string folder)
+    public static async Task<SmallDisk> MountAsync(string folder, int megabytes = 24)
     {
         Assert.SkipUnless(
             OperatingSystem.IsLinux() && Environment.UserName == "root",
@@ -20,7 +20,7 @@ public sealed class SmallDisk : IAsyncDisposable
         );
         Directory.CreateDirectory(folder);
         Assert.SkipUnless(
-            await RunAsync("mount", "-t", "tmpfs", "-o", "size=24m", "tmpfs", folder) == 0,
+            await RunAsync("mount", "-t", "tmpfs", "-o", $"size={megabytes}m", "tmpfs", folder) == 0,
             "Cannot mount a tmpfs: run with the capability SYS_ADMIN."
         );
         return new SmallDisk(folder);
@@ -40,6 +40,17 @@ public sealed class SmallDisk : IAsyncDisposable
         {
             // The disk is full.
         }
+    }
+
+    /// <summary>Runs some steps while any space that becomes free is taken again, as by a runaway log.</summary>
+    public async Task KeepFullAsync(Func<Task> steps)
+    {
+        Fill();
+        var running = Task.Run(steps);
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(5));
+        while (!running.IsCompleted && await timer.WaitForNextTickAsync())
+            Fill();
+        await running;
     }
 
     /// <summary>Removes what <see cref="Fill"/> wrote.</summary>

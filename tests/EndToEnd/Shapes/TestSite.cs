@@ -106,6 +106,8 @@ public abstract partial class TestSite : IAsyncLifetime
             ["Gateway__ReadCountInterval"] = "01:00:00",
             // Results must not depend on whether this machine has ffmpeg. Tests of conversions turn it on.
             ["Transcoder__Enabled"] = "false",
+            // The ballast is as large as the reserve, and hundreds of sites are started.
+            ["Disk__StopBelowMegabytes"] = "1",
         };
 
     private SiteActivity RequireActivity() =>

@@ -352,6 +352,7 @@ public sealed class EventFormatTests
                 Jobs = [new JobStatus("imports", Noon, 2, "Connection refused")],
                 Warnings = new Dictionary<string, string> { ["disk"] = "The disk is nearly full." },
                 OutsideServices = [new("stripe", "Stripe rejects the API key.", "Check the key.")],
+                Disk = new(600, 1000, new Dictionary<string, long> { ["media"] = 300 }, 20),
                 Rebuilds =
                 [
                     new RebuildProgress(

@@ -54,13 +54,13 @@ public sealed class DiskSpaceMonitorTests
         var disk = CreateMonitor();
         CheckSpace(disk, 40, times: 3);
         Assert.True(disk.IsFull);
-        Assert.Throws<DiskFullException>(disk.ThrowIfFull);
+        Assert.Throws<DiskFullException>(() => disk.RequireRoom(WritePriority.Normal));
         Assert.Equal(
             ["nearly full", "refused until there is room"],
             log.Lines.Select(line => line.Contains("nearly full") ? "nearly full" : "refused until there is room")
         );
         CheckSpace(disk, 3_000, times: 2);
-        disk.ThrowIfFull();
+        disk.RequireRoom(WritePriority.Normal);
         Assert.Equal(4, log.Lines.Count);
     }
 
@@ -114,6 +114,48 @@ public sealed class DiskSpaceMonitorTests
         freeBytes = Megabyte / 3;
         disk.CheckSpace();
         Assert.True(disk.IsFull);
+    }
+
+    [Theory]
+    [InlineData(210, "Bulk Normal Essential")]
+    [InlineData(190, "Normal Essential")]
+    [InlineData(0, "Essential")]
+    public void Writes_stop_in_the_order_of_their_priority(long megabytes, string admitted)
+    {
+        freeBytes = megabytes * Megabyte;
+        Assert.Equal(admitted, string.Join(' ', Enum.GetValues<WritePriority>().Where(CreateMonitor().HasRoom)));
+    }
+
+    [Fact]
+    public void With_MongoDB_its_disk_stops_writes_and_the_data_folder_only_warns()
+    {
+        var disk = CreateMonitor();
+        disk.HasDatabaseServer = true;
+        freeBytes = 0;
+        Assert.True(disk.HasRoom(WritePriority.Bulk));
+        Assert.NotNull(disk.Warning);
+
+        freeBytes = LargeDisk;
+        disk.ReportDatabaseSpace(Megabyte, LargeDisk);
+        Assert.False(disk.HasRoom(WritePriority.Normal));
+    }
+
+    [Fact]
+    public void The_forecast_outlasts_restarts_and_ignores_one_import_and_one_cleanup()
+    {
+        using var data = new DataFolder(Directory.CreateTempSubdirectory("broadsheet-forecast-").FullName);
+        var estimates = new List<long?>();
+        foreach (var megabytes in new[] { 0, 100, 100, 90_000, -50_000, 100 })
+        {
+            time.Advance(TimeSpan.FromDays(1));
+            freeBytes -= megabytes * Megabyte;
+            var forecast = new DiskForecast(CreateMonitor(), data, time);
+            forecast.Record(new Dictionary<string, long>());
+            estimates.Add(forecast.ReadUsage()!.BytesPerDay / Megabyte);
+        }
+        Directory.Delete(data.Root, recursive: true);
+
+        Assert.Equal([null, 100, 100, 100, 100, 100], estimates);
     }
 
     public static TheoryData<string, int> Failures =>

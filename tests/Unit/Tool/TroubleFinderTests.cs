@@ -37,6 +37,23 @@ public sealed class TroubleFinderTests
         },
     };
 
+    [Theory]
+    [InlineData(2_000_000_000, "enough for about 5 days at 2 GB a day", 1)]
+    [InlineData(100_000_000, "enough for about 100 days at 100 MB a day", 0)]
+    [InlineData(-1, "and not shrinking", 0)]
+    public void The_disk_is_described_and_is_a_trouble_in_its_last_week(long growth, string trend, int troubles)
+    {
+        var parts = new Dictionary<string, long> { ["storage.db"] = 500_000_000, ["media"] = 40_000_000_000 };
+        var process = new ServiceState { Disk = new(10_000_000_000, 80_000_000_000, parts, growth) };
+        var facts = Healthy with { Status = Healthy.Status! with { Processes = [process, process] } };
+
+        Assert.Equal(
+            $"Disk: 10 GB of 80 GB free, {trend}. Used by: media 40 GB, storage.db 500 MB, everything else 29.5 GB.",
+            Assert.Single(DiskReport.Describe(facts))
+        );
+        Assert.Equal(troubles, TroubleFinder.FindTroubles(facts).Count);
+    }
+
     public static TheoryData<string, string, string> Troubles =>
         new()
         {

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Backup;
@@ -11,7 +10,7 @@ using Microsoft.Data.Sqlite;
 namespace Broadsheet.Ingestion.Intake.Acceptances;
 
 /// <summary>Acceptances and receipts in SQLite. Times are milliseconds since 1970.</summary>
-internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMonitor? disk = null) : IAcceptanceStore
+internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptanceStore
 {
     // Receipts are stored in the order of arrival. Articles that arrive together then share pages of the file, and
     // updating their steps writes less. (Files of earlier releases are sorted by id.)
@@ -38,8 +37,6 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite, DiskSpaceMoni
 
     public Task AddAsync(IReadOnlyList<Acceptance> acceptances, CancellationToken cancellation)
     {
-        // Stops while there is still enough space to store, index and show the articles that were accepted before.
-        disk?.ThrowIfFull();
         var written = acceptances
             .Select(acceptance => (acceptance, JsonSerializer.SerializeToUtf8Bytes(acceptance, JsonDefaults.Options)))
             .ToList();

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -16,6 +17,7 @@ internal static class ArticleEditsApi
     public static void MapArticleEdits(this RouteGroupBuilder api)
     {
         api.MapPatch("/articles/{id}", PatchAsync)
+            .AllowDiskReserve()
             .Accepts<ArticleRequest>("application/merge-patch+json", "application/json")
             .WithSummary(
                 "Change single fields of an article (RFC 7396); If-Match rejects the change if a newer version exists"
@@ -26,6 +28,7 @@ internal static class ArticleEditsApi
             .ProducesProblem(409)
             .ProducesProblem(412);
         api.MapPost("/articles/{id}/notes", AddNoteAsync)
+            .AllowDiskReserve()
             .Accepts<NoteRequest>("application/json")
             .WithSummary("Add a note for readers: a correction, clarification, update or retraction")
             .Produces<ArticleState>()

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
@@ -19,7 +20,8 @@ internal sealed class ArticleIntake(
     EmbargoHold hold,
     RestrictionCheck restrictions,
     TranslationReview translations,
-    TimeProvider time
+    TimeProvider time,
+    DiskSpaceMonitor? disk = null
 )
 {
     // SQLite commits concurrent writes together.
@@ -40,7 +42,25 @@ internal sealed class ArticleIntake(
     }
 
     /// <summary>Stores articles durably. Returns the review items of those that are not published, by id.</summary>
+    /// <exception cref="DiskFullException">Only the takedowns were stored. Offer all again later.</exception>
     public async Task<IReadOnlyDictionary<string, ReviewItem>> AcceptAsync(
+        IReadOnlyCollection<PendingArticle> articles,
+        CancellationToken cancellation,
+        WritePriority priority = WritePriority.Bulk
+    )
+    {
+        if (articles.All(IsTakedown) || disk?.HasRoom(priority) != false)
+            return await StoreAsync(articles, cancellation);
+        foreach (var takedown in articles.Where(IsTakedown))
+            if (await IsRepeatAsync(takedown, cancellation) != true)
+                await StoreAsync([takedown], cancellation);
+        throw new DiskFullException();
+    }
+
+    private static bool IsTakedown(PendingArticle pending) =>
+        pending.Article.Status == ArticleStatus.Withdrawn || pending.KillSearches is not null;
+
+    private async Task<IReadOnlyDictionary<string, ReviewItem>> StoreAsync(
         IReadOnlyCollection<PendingArticle> articles,
         CancellationToken cancellation
     )

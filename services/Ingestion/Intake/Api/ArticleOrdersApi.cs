@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -25,6 +26,7 @@ internal static class ArticleOrdersApi
             .WithSummary("Take an article off the site; no source can bring it back, only /revive")
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/kill", KillAsync)
+            .AllowDiskReserve()
             .Declare(SectionReach.Article, EndpointEffect.Private)
             .Audit("article.killed")
             .Accepts<KillRequest>(isOptional: true, "application/json")

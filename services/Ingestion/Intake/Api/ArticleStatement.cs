@@ -3,6 +3,7 @@ using Broadsheet.Api;
 using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -42,7 +43,9 @@ internal static class ArticleStatement
         if (report.Refusal is not null)
             return report.Refusal.ToHttpResult();
         pending = pending.AddChanges(report);
-        var reviews = await services.GetRequiredService<ArticleIntake>().AcceptAsync([pending], cancellation);
+        var reviews = await services
+            .GetRequiredService<ArticleIntake>()
+            .AcceptAsync([pending], cancellation, WritePriority.Normal);
         var accepted = ArticlesApi.ToAcceptedArticle(
             article.Id,
             services.GetRequiredService<IOptions<SiteOptions>>().Value

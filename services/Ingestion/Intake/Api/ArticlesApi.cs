@@ -3,6 +3,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
@@ -17,6 +18,7 @@ internal static class ArticlesApi
     public static void MapArticles(this RouteGroupBuilder api)
     {
         api.MapPost("/articles", PostAsync)
+            .AllowDiskReserve()
             .Declare(SectionReach.Handler, EndpointEffect.Private)
             .Accepts<ArticleRequest>(
                 "application/json",
@@ -34,6 +36,7 @@ internal static class ArticlesApi
             .ProducesProblem(415)
             .ProducesProblem(422);
         api.MapPut("/articles/{id}", PutAsync)
+            .AllowDiskReserve()
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Replace a stored article as a whole; If-Match rejects the change if a newer version exists")
             .WithMetadata(ApiParameter.IfMatch)

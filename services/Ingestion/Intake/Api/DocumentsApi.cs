@@ -5,6 +5,7 @@ using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Text;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -20,6 +21,7 @@ internal static class DocumentsApi
 {
     public static void MapDocuments(this RouteGroupBuilder api) =>
         api.MapPost("/documents", PostAsync)
+            .AllowDiskReserve()
             .Accepts<string>("text/plain", "text/html", "application/json", "application/xml", "message/rfc822", "*/*")
             .WithSummary("Publish an agency's document, a saved article page, a feed or an e-mail")
             .WithDescription(

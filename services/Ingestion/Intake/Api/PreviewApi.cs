@@ -4,6 +4,7 @@ using Broadsheet.Content.Articles;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -26,6 +27,7 @@ internal sealed class PreviewApi(
 
     public static void Map(RouteGroupBuilder api) =>
         api.MapPost("/preview", (HttpRequest request, PreviewApi previews) => previews.RespondAsync(request))
+            .AllowDiskReserve()
             .RequireScope(KeyScope.Read, alternative: KeyScope.Write)
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Preview an article as it would be published; nothing is stored")

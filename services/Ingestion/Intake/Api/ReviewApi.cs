@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
@@ -18,8 +19,14 @@ internal static class ReviewApi
 
     public static void MapReview(this RouteGroupBuilder api)
     {
-        Describe(api.MapPost("/articles/{id}/release", ReleaseAsync), "Release an item from review, now or at a time");
-        Describe(api.MapPost("/articles/{id}/reject", RejectAsync), "Reject an item in review; a live version stays");
+        Describe(
+            api.MapPost("/articles/{id}/release", ReleaseAsync).AllowDiskReserve(),
+            "Release an item from review, now or at a time"
+        );
+        Describe(
+            api.MapPost("/articles/{id}/reject", RejectAsync).AllowDiskReserve(),
+            "Reject an item in review; a live version stays"
+        );
 
         static void Describe(RouteHandlerBuilder endpoint, string summary) =>
             endpoint

@@ -42,6 +42,7 @@ internal sealed partial class DropFolderWatcher(
     // Number of files whose articles are stored together.
     private const int BatchSize = 100;
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan FullDiskInterval = TimeSpan.FromMinutes(1);
 
     // A file that was changed just now may still be growing.
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(1);
@@ -157,7 +158,16 @@ internal sealed partial class DropFolderWatcher(
                 || await intake.IsRepeatAsync(incoming, stopping) != true
             )
                 fresh[incoming.Article.Id] = incoming;
-        await ReportAsync(done, accepted, await intake.AcceptAsync(fresh.Values, stopping), stopping);
+        try
+        {
+            await ReportAsync(done, accepted, await intake.AcceptAsync(fresh.Values, stopping), stopping);
+        }
+        catch (DiskFullException)
+        {
+            // These files stay. Later ones may have kills, so each run reads them all.
+            NextPause = FullDiskInterval;
+            return moved;
+        }
         foreach (var file in good.DistinctBy(file => file.Name))
             MoveFile(file, Path.Combine(done, file.Name));
         progress.Done += good.Count;

@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Api;
 
 namespace Broadsheet.Ingestion.Intake.LivePosts;
@@ -27,6 +28,7 @@ internal static class LivePostsApi
             .ProducesProblem(412)
             .ProducesProblem(413);
         api.MapPatch(OnePost, PatchAsync)
+            .AllowDiskReserve()
             .Accepts<LivePostRequest>("application/json")
             .WithSummary("Change, pin or mark a post; If-Match rejects the change if a newer revision exists")
             .Produces<LivePost>()

@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Sources.Retention;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -43,6 +44,7 @@ internal static class SourcesApi
             .WithSummary("Discover the feeds at a site's URL without adding them")
             .ProducesProblem(400);
         api.MapPut("/sources/{id}", PutAsync)
+            .AllowDiskReserve()
             .Accepts<SourceSettings>("application/json")
             .WithSummary("Change a source")
             .ProducesProblem(400)
@@ -53,11 +55,13 @@ internal static class SourcesApi
         api.MapPost("/sources/{id}/poll", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.PollAsync(id, cancellation))
             )
+            .AllowDiskReserve()
             .WithSummary("Poll a source now")
             .ProducesProblem(404);
         api.MapPost("/sources/{id}/pause", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.PauseAsync(id, cancellation))
             )
+            .AllowDiskReserve()
             .WithSummary("Pause polling of a source")
             .ProducesProblem(404);
         api.MapPost("/sources/{id}/resume", async (string id, SourceService sources, CancellationToken cancellation) =>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Microsoft.Extensions.Options;
@@ -99,6 +100,10 @@ internal sealed partial class PollWorker(
         try
         {
             await feed.PollOrPostponeAsync(source, stopping);
+        }
+        catch (DiskFullException)
+        {
+            // Its kills were taken. The rest comes again when the claim ends, and the disk has a warning of its own.
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {

@@ -1,4 +1,5 @@
 using System.Text;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Sources.WebSub;
 
 namespace Broadsheet.Ingestion.Sources.Polling;
@@ -16,6 +17,7 @@ internal static class WebSubApi
             .MapPost("/websub/{token}", (string token, HttpRequest request, HubDeliveryHandler deliveries) =>
                 deliveries.ReceiveAsync(token, request)
             )
+            .AllowDiskReserve()
             .ExcludeFromDescription();
     }
 

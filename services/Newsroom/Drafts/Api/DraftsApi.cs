@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
@@ -49,7 +50,7 @@ internal static class DraftsApi
                 : ToResponse(copy)
         );
         writes.MapPut("/{id}/article", ReplaceAsync);
-        writes.MapPatch("/{id}", ChangeAsync);
+        writes.MapPatch("/{id}", ChangeAsync).AllowDiskReserve();
         writes.MapDelete("/{id}", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
             (await workflow.DeleteAsync(id, cancellation)).Problem?.ToResult() ?? Results.NoContent()
         );

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
@@ -40,15 +41,17 @@ internal static class EditorApi
                 (string id, DraftStore store, DraftOpener opener, DraftSchedule schedule) =>
                     TakeBackAsync(id, store, opener, schedule.StopAsync)
             )
+            .AllowDiskReserve()
             .Require(Permissions.Publish);
         api.MapPost(
                 "/drafts/{id}/unpublish",
                 (string id, DraftStore store, DraftOpener opener, DraftSchedule schedule) =>
                     TakeBackAsync(id, store, opener, schedule.UnpublishAsync)
             )
+            .AllowDiskReserve()
             .Require(Permissions.Publish);
         api.MapGet("/names", ListNamesAsync);
-        api.MapPost("/media", UploadAsync);
+        api.MapPost("/media", UploadAsync).RequireSpareDisk();
         api.MapPost("/clean", (HttpRequest request, IOptions<SiteOptions> site) =>
             JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste, site.Value)))
         );

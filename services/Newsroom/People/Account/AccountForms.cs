@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -36,14 +37,17 @@ internal sealed class AccountForms(
         own.MapGet("", (string? done) => PageResults.Render<AccountPage>(new { done }));
         own.MapPost("", (IFormCollection form, AccountForms account) => account.SaveProfileAsync(form));
         own.MapPost("/mail", (IFormCollection form, AccountForms account) => account.SaveMailChoiceAsync(form));
-        own.MapPost("/password", (IFormCollection form, AccountForms account) => account.ChangePasswordAsync(form));
+        own.MapPost("/password", (IFormCollection form, AccountForms account) => account.ChangePasswordAsync(form))
+            .AllowDiskReserve();
         own.MapPost("/totp/begin", (IFormCollection form, AccountForms account) => account.BeginTotpAsync(form));
         own.MapPost("/totp", (IFormCollection form, AccountForms account) => account.EnableTotpAsync(form));
         own.MapPost("/totp/off", (IFormCollection form, AccountForms account) => account.DisableTotpAsync(form));
         own.MapPost("/passkeys/remove", (IFormCollection form, AccountForms account) =>
-            account.RemovePasskeyAsync(form)
-        );
-        own.MapPost("/sessions/end", (IFormCollection form, AccountForms account) => account.EndSessionAsync(form));
+                account.RemovePasskeyAsync(form)
+            )
+            .AllowDiskReserve();
+        own.MapPost("/sessions/end", (IFormCollection form, AccountForms account) => account.EndSessionAsync(form))
+            .AllowDiskReserve();
     }
 
     private static IResult Reject(Problem problem, string? name = null) =>

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -28,7 +29,10 @@ internal sealed class JoinForm(
     public static void Map(IEndpointRouteBuilder pages)
     {
         pages.MapGet("/join", (string? token, JoinForm join) => join.ShowAsync(token ?? "")).AllowAnonymous();
-        pages.MapPost("/join", (IFormCollection form, JoinForm join) => join.SubmitAsync(form)).AllowAnonymous();
+        pages
+            .MapPost("/join", (IFormCollection form, JoinForm join) => join.SubmitAsync(form))
+            .AllowDiskReserve()
+            .AllowAnonymous();
     }
 
     private async Task<IResult> ShowAsync(string token) =>

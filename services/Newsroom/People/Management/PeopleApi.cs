@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Mail.Sending;
@@ -15,20 +16,24 @@ internal static class PeopleApi
     {
         var api = routes.MapGroup("/api/people").ExcludeFromDescription();
         api.MapGet("", ListAsync);
-        api.MapPost("/first-link", async (LinkIssuer issuer) => (await issuer.IssueFirstAsync()).ToResult());
+        api.MapPost("/first-link", async (LinkIssuer issuer) => (await issuer.IssueFirstAsync()).ToResult())
+            .AllowDiskReserve();
         api.MapPost("/recovery-link", async (PersonRequest request, LinkIssuer issuer) =>
-            (await issuer.IssueRecoveryAsync(Person.DeriveId(request.Email ?? ""))).ToResult()
-        );
+                (await issuer.IssueRecoveryAsync(Person.DeriveId(request.Email ?? ""))).ToResult()
+            )
+            .AllowDiskReserve();
         api.MapPost("/invitations", InviteAsync);
         api.MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
-            (await issuer.RevokeInvitationAsync(id))?.ToResult() ?? Results.NoContent()
-        );
+                (await issuer.RevokeInvitationAsync(id))?.ToResult() ?? Results.NoContent()
+            )
+            .AllowDiskReserve();
         api.MapPut("/{id}/role", async (string id, PersonRequest request, PeopleAdministration people) =>
             Summarize(await people.GrantAsync(id, request.Role, request.Sections))
         );
         api.MapPost("/{id}/disable", async (string id, PeopleAdministration people) =>
-            Summarize(await people.SetDisabledAsync(id, true))
-        );
+                Summarize(await people.SetDisabledAsync(id, true))
+            )
+            .AllowDiskReserve();
         api.MapPost("/{id}/enable", async (string id, PeopleAdministration people) =>
             Summarize(await people.SetDisabledAsync(id, false))
         );
@@ -37,8 +42,9 @@ internal static class PeopleApi
             (await data.EraseAsync(id))?.ToResult() ?? Results.NoContent()
         );
         api.MapPost("/{id}/sign-out", async (string id, PeopleAdministration people) =>
-            Summarize(await people.SignOutAsync(id, null))
-        );
+                Summarize(await people.SignOutAsync(id, null))
+            )
+            .AllowDiskReserve();
     }
 
     private static async Task<PeopleList> ListAsync(DocumentCollection<Person> people, OneTimeLinks links) =>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
@@ -15,11 +16,13 @@ internal static class PeopleForms
         var group = pages.MapGroup("/people");
         group.MapGet("", (string? done) => PageResults.Render<PeoplePage>(new { done }));
         group.MapPost("", InviteAsync);
-        group.MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
-            await issuer.RevokeInvitationAsync(id) is { } problem
-                ? PageResults.Render<PeoplePage>(new { Error = problem.Detail }, problem.Status)
-                : Results.Redirect("/newsroom/people?done=revoked")
-        );
+        group
+            .MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
+                await issuer.RevokeInvitationAsync(id) is { } problem
+                    ? PageResults.Render<PeoplePage>(new { Error = problem.Detail }, problem.Status)
+                    : Results.Redirect("/newsroom/people?done=revoked")
+            )
+            .AllowDiskReserve();
         group.MapGet("/{id}", (string id, string? done, PeopleAdministration people) =>
             ShowAsync(people, id, person => PageResults.Render<PersonPage>(new { person, done }))
         );
@@ -34,22 +37,28 @@ internal static class PeopleForms
                     form
                 )
         );
-        group.MapPost("/{id}/disable", async (string id, PeopleAdministration people) =>
-            await FinishAsync(people, id, await people.SetDisabledAsync(id, true))
-        );
+        group
+            .MapPost("/{id}/disable", async (string id, PeopleAdministration people) =>
+                await FinishAsync(people, id, await people.SetDisabledAsync(id, true))
+            )
+            .AllowDiskReserve();
         group.MapPost("/{id}/enable", async (string id, PeopleAdministration people) =>
             await FinishAsync(people, id, await people.SetDisabledAsync(id, false))
         );
-        group.MapPost("/{id}/sign-out", async (string id, IFormCollection form, PeopleAdministration people) =>
-            await FinishAsync(people, id, await people.SignOutAsync(id, form["id"]))
-        );
-        group.MapPost("/{id}/recovery-link", IssueRecoveryAsync);
-        group.MapPost("/{id}/export", ExportAsync);
-        group.MapPost("/{id}/erase", async (string id, StaffData data, PeopleAdministration people) =>
-            await data.EraseAsync(id) is { } problem
-                ? await FinishAsync(people, id, problem)
-                : Results.Redirect("/newsroom/people?done=erased")
-        );
+        group
+            .MapPost("/{id}/sign-out", async (string id, IFormCollection form, PeopleAdministration people) =>
+                await FinishAsync(people, id, await people.SignOutAsync(id, form["id"]))
+            )
+            .AllowDiskReserve();
+        group.MapPost("/{id}/recovery-link", IssueRecoveryAsync).AllowDiskReserve();
+        group.MapPost("/{id}/export", ExportAsync).AllowDiskReserve();
+        group
+            .MapPost("/{id}/erase", async (string id, StaffData data, PeopleAdministration people) =>
+                await data.EraseAsync(id) is { } problem
+                    ? await FinishAsync(people, id, problem)
+                    : Results.Redirect("/newsroom/people?done=erased")
+            )
+            .AllowDiskReserve();
     }
 
     private static async Task<IResult> ExportAsync(string id, StaffData data, PeopleAdministration people)

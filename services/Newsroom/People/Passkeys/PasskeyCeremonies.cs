@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -33,11 +34,13 @@ internal sealed class PasskeyCeremonies(
     public static void Map(IEndpointRouteBuilder pages)
     {
         var open = pages.MapGroup("/api/sign-in/passkey").AllowAnonymous();
-        open.MapPost("/options", (PasskeyCeremonies passkeys) => passkeys.BeginSignInAsync());
-        open.MapPost("", (PasskeyStep step, PasskeyCeremonies passkeys) => passkeys.SignInAsync(step));
+        open.MapPost("/options", (PasskeyCeremonies passkeys) => passkeys.BeginSignInAsync()).AllowDiskReserve();
+        open.MapPost("", (PasskeyStep step, PasskeyCeremonies passkeys) => passkeys.SignInAsync(step))
+            .AllowDiskReserve();
         var own = pages.MapGroup("/api/account/passkeys").Require(Permissions.Read);
-        own.MapPost("/options", (PasskeyStep step, PasskeyCeremonies passkeys) => passkeys.BeginAddingAsync(step));
-        own.MapPost("", (PasskeyStep step, PasskeyCeremonies passkeys) => passkeys.AddAsync(step));
+        own.MapPost("/options", (PasskeyStep step, PasskeyCeremonies passkeys) => passkeys.BeginAddingAsync(step))
+            .AllowDiskReserve();
+        own.MapPost("", (PasskeyStep step, PasskeyCeremonies passkeys) => passkeys.AddAsync(step)).AllowDiskReserve();
     }
 
     private async Task<IResult> BeginSignInAsync()

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Mail.Outbox;
@@ -24,9 +25,11 @@ internal sealed class PasswordResetForms(
     {
         var open = pages.MapGroup("").AllowAnonymous();
         open.MapGet("/forgot-password", (string? done) => PageResults.Render<ForgotPasswordPage>(new { done }));
-        open.MapPost("/forgot-password", (IFormCollection form, PasswordResetForms forms) => forms.RequestAsync(form));
+        open.MapPost("/forgot-password", (IFormCollection form, PasswordResetForms forms) => forms.RequestAsync(form))
+            .AllowDiskReserve();
         open.MapGet("/reset-password", (string? token, PasswordResetForms forms) => forms.ShowAsync(token ?? ""));
-        open.MapPost("/reset-password", (IFormCollection form, PasswordResetForms forms) => forms.ResetAsync(form));
+        open.MapPost("/reset-password", (IFormCollection form, PasswordResetForms forms) => forms.ResetAsync(form))
+            .AllowDiskReserve();
     }
 
     // It never looks the person up, so neither the response nor its time can tell who has an account.

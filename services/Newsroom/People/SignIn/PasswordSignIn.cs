@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People.Sessions;
@@ -26,9 +27,11 @@ internal sealed class PasswordSignIn(
         open.MapGet("/sign-in", (string? @return, string? done) =>
             PageResults.Render<SignInPage>(new { @return, done })
         );
-        open.MapPost("/sign-in", (IFormCollection form, PasswordSignIn signIn) => signIn.CheckPasswordAsync(form));
-        open.MapPost("/sign-in/code", (IFormCollection form, PasswordSignIn signIn) => signIn.CheckCodeAsync(form));
-        open.MapPost("/sign-out", SignOutAsync);
+        open.MapPost("/sign-in", (IFormCollection form, PasswordSignIn signIn) => signIn.CheckPasswordAsync(form))
+            .AllowDiskReserve();
+        open.MapPost("/sign-in/code", (IFormCollection form, PasswordSignIn signIn) => signIn.CheckCodeAsync(form))
+            .AllowDiskReserve();
+        open.MapPost("/sign-out", SignOutAsync).AllowDiskReserve();
     }
 
     private static async Task<IResult> SignOutAsync(HttpContext context, SessionManager sessions, AuditLog audit)

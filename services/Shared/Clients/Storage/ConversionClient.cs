@@ -72,7 +72,6 @@ public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider ti
             new(HttpMethod.Put, GetUrl(claim, $"results/{output}"), new StreamContent(content))
             {
                 Timeout = TransferTimeout,
-                ExplainedStatuses = [507],
             },
             cancellation
         );

@@ -47,7 +47,10 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
 
     /// <summary>Whether a request failed because Storage cannot be reached.</summary>
     public static bool IsUnavailable(Exception exception, CancellationToken cancellation) =>
-        exception is HttpRequestException or TaskCanceledException && !cancellation.IsCancellationRequested;
+        exception
+            is HttpRequestException { StatusCode: not HttpStatusCode.InsufficientStorage }
+                or TaskCanceledException
+        && !cancellation.IsCancellationRequested;
 
     /// <summary>
     /// Waits until Storage has the renditions of a lead picture, or until the token is cancelled. A failure is no
@@ -106,7 +109,7 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
             )
             {
                 Timeout = Recording.UploadTimeout,
-                ExplainedStatuses = [503, 507],
+                ExplainedStatuses = [503],
             },
             cancellation
         );
@@ -118,10 +121,7 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
     /// <summary>Deletes a recording. Returns null, or why it was not deleted.</summary>
     public Task<Problem?> DeleteRecordingAsync(string id, CancellationToken cancellation) =>
         ExecuteAsync(
-            new(HttpMethod.Delete, $"/articles/recordings/{Uri.EscapeDataString(id)}")
-            {
-                ExplainedStatuses = [503, 507],
-            },
+            new(HttpMethod.Delete, $"/articles/recordings/{Uri.EscapeDataString(id)}") { ExplainedStatuses = [503] },
             cancellation
         );
 
@@ -183,7 +183,7 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
             )
             {
                 Timeout = Recording.UploadTimeout,
-                ExplainedStatuses = [503, 507],
+                ExplainedStatuses = [503],
             },
             cancellation
         );

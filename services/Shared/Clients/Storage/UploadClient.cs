@@ -71,5 +71,5 @@ public sealed class UploadClient(IHttpClientFactory clients, TimeProvider time)
     }
 
     private static ServiceRequest Create(HttpMethod method, ApiUrl url) =>
-        new(method, url.ToString()) { ExplainedStatuses = [503, 507] };
+        new(method, url.ToString()) { ExplainedStatuses = [503] };
 }

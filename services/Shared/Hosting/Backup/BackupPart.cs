@@ -63,7 +63,7 @@ public sealed class BackupPart<T>(
         if (since is not null && Changes is var (journal, readSome, count))
         {
             // The new mark is first, so that the next backup has whatever is written from now on.
-            var mark = await journal.CreateMarkAsync(cancellation);
+            var mark = await journal.RenewMarkAsync(since, cancellation);
             var pages = await journal.FindChangesAsync(Name, since, cancellation);
             changed = pages?.SelectMany(ids => readSome(ids, cancellation));
             var total = count is null ? (long?)null : await count(cancellation);

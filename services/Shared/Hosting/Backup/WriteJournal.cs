@@ -42,6 +42,24 @@ public abstract class WriteJournal
     public abstract Task<string> CreateMarkAsync(CancellationToken cancellation);
 
     /// <summary>
+    /// Returns the mark for the next backup. On a full disk that is the earlier mark, which costs no write: the next
+    /// backup then reads some records again.
+    /// </summary>
+    public async Task<string> RenewMarkAsync(string earlier, CancellationToken cancellation)
+    {
+        try
+        {
+            return await CreateMarkAsync(cancellation);
+        }
+        catch (Exception exception) when (IsDiskFull(exception))
+        {
+            return earlier;
+        }
+    }
+
+    protected abstract bool IsDiskFull(Exception exception);
+
+    /// <summary>
     /// Pages with the ids of a part's records that were written after a mark. An id may come twice, or without need.
     /// Null if all records must be read: the mark is unknown, or the part has lost a record since.
     /// </summary>

@@ -13,8 +13,8 @@ public sealed class DiskOptions
     public int WarnBelowMegabytes { get; set; } = 1_024;
 
     /// <summary>
-    /// Free megabytes below which articles are rejected. On a small disk the limit is a fiftieth of the disk, if that
-    /// is less.
+    /// Free megabytes that are reserved for takedowns, opt-outs, sign-ins and deletions. On a small disk the reserve is
+    /// a fiftieth of the disk, if that is less. Uploads, imports and the wire stop at four times the reserve.
     /// </summary>
     [Range(0, 1_000_000)]
     public int StopBelowMegabytes { get; set; } = 50;

@@ -7,9 +7,8 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Hosting.Disk;
 
 /// <summary>
-/// Watches the free space of the data folder's disk. It warns before the disk is full. Below the stop limit new
-/// articles are refused, while the remaining space is enough to store, index and show those that were accepted before.
-/// Pages are still served.
+/// Watches the free space of the disks of the data folder and of MongoDB. It warns before one is full, and then stops
+/// writes by their <see cref="WritePriority"/>. Pages are still served.
 /// </summary>
 public sealed partial class DiskSpaceMonitor : Job
 {
@@ -17,6 +16,8 @@ public sealed partial class DiskSpaceMonitor : Job
     private const long Megabyte = 1_000_000;
     private const int SmallDiskWarnPart = 10;
     private const int SmallDiskStopPart = 50;
+    private const int BulkLimitInReserves = 4;
+    private const int MaxBallastMegabytes = 50;
 
     // Hysteresis: free space that hovers around a limit is logged only once.
     private const double Margin = 1.1;
@@ -32,7 +33,9 @@ public sealed partial class DiskSpaceMonitor : Job
     private readonly Lock gate = new();
     private long? failedAt;
     private bool isLow;
+    private bool isBelowBulkLimit;
     private bool isBelowStopLimit;
+    private (long Free, long Total)? databaseSpace;
     private bool isFullLogged;
 
     /// <summary>Creates a monitor for the disk of a data folder.</summary>
@@ -76,16 +79,62 @@ public sealed partial class DiskSpaceMonitor : Job
     }
 
     /// <summary>A sentence about the disk for the readiness report, or null if there is enough space.</summary>
-    public string? Warning =>
-        IsFull ? "The disk is full: articles are refused, pages are served."
-        : isLow ? "The disk is nearly full."
-        : null;
-
-    /// <exception cref="DiskFullException">The disk is full.</exception>
-    public void ThrowIfFull()
+    public string? Warning
     {
-        if (IsFull)
+        get
+        {
+            if (IsFull)
+                return "The disk is full: pages, takedowns and opt-outs work, but nothing new is accepted.";
+            if (isBelowBulkLimit)
+                return "The disk is nearly full: uploads, imports and the wire have stopped.";
+            return isLow ? "The disk is nearly full." : null;
+        }
+    }
+
+    /// <summary>Whether the data is in MongoDB, so that a full data folder stops no write.</summary>
+    public bool HasDatabaseServer { get; set; }
+
+    /// <summary>Bytes of the disk that has the data; null if they are unknown.</summary>
+    public (long Free, long Total)? MeasureStore()
+    {
+        if (!HasDatabaseServer)
+            return measure(data.Root);
+        lock (gate)
+            return databaseSpace;
+    }
+
+    /// <summary>Whether a write may begin. It measures, because a few uploads can outrun the job.</summary>
+    public bool HasRoom(WritePriority priority)
+    {
+        if (priority == WritePriority.Essential)
+            return true;
+        CheckSpace();
+        return !IsFull && (priority == WritePriority.Normal || !isBelowBulkLimit);
+    }
+
+    /// <exception cref="DiskFullException">The remaining space is kept for more important writes.</exception>
+    public void RequireRoom(WritePriority priority)
+    {
+        if (!HasRoom(priority))
             throw new DiskFullException();
+    }
+
+    /// <summary>Reports the bytes of MongoDB's disk.</summary>
+    public void ReportDatabaseSpace(long free, long total)
+    {
+        lock (gate)
+            databaseSpace = (free, total);
+        CheckSpace();
+    }
+
+    /// <summary>Creates or refills the <see cref="Ballast"/>, unless that would stop any write.</summary>
+    public void FillBallast()
+    {
+        if (measure(data.Root) is not { } space)
+            return;
+        var wanted = Math.Min(options.StopBelowMegabytes, MaxBallastMegabytes) * Megabyte;
+        var spare = space.Free - (long)(GetReserve(space.Total) * BulkLimitInReserves * Margin);
+        Ballast.Fill(data.Root, Math.Min(wanted, space.Total / SmallDiskWarnPart), spare);
     }
 
     /// <summary>Reports that a write failed for lack of space, here or at the database.</summary>
@@ -110,25 +159,17 @@ public sealed partial class DiskSpaceMonitor : Job
         }
         lock (gate)
         {
-            var (free, total) = space ?? (long.MaxValue, 0);
-            isLow = IsBelow(
-                free,
-                Math.Min(options.WarnBelowMegabytes * Megabyte, total / SmallDiskWarnPart),
-                isLow,
-                out var becameLow
-            );
-            isBelowStopLimit = IsBelow(
-                free,
-                Math.Min(options.StopBelowMegabytes * Megabyte, total / SmallDiskStopPart),
-                isBelowStopLimit,
-                out _
-            );
-            if (becameLow && isLow)
-                Log.Low(logger, data.Root, free / Megabyte);
-            else if (becameLow)
-                Log.Enough(logger, data.Root, free / Megabyte);
+            var store = (HasDatabaseServer ? databaseSpace : space) ?? (Free: long.MaxValue, Total: 0);
+            var place = HasDatabaseServer ? "MongoDB" : data.Root;
+            if (space is { } own && IsLow(own))
+                NoteLow(data.Root, own);
+            else
+                NoteLow(place, store);
+            var reserve = GetReserve(store.Total);
+            isBelowBulkLimit = IsBelow(store.Free, reserve * BulkLimitInReserves, isBelowBulkLimit);
+            isBelowStopLimit = IsBelow(store.Free, reserve, isBelowStopLimit);
             if (isBelowStopLimit)
-                LogFullOnce($"{free / Megabyte} MB free in {data.Root}");
+                LogFullOnce($"{store.Free / Megabyte} MB free in {place}");
             else if (isFullLogged && !IsFull)
             {
                 isFullLogged = false;
@@ -142,6 +183,22 @@ public sealed partial class DiskSpaceMonitor : Job
     {
         CheckSpace();
         return Task.CompletedTask;
+    }
+
+    private long GetReserve(long total) => Math.Min(options.StopBelowMegabytes * Megabyte, total / SmallDiskStopPart);
+
+    private bool IsLow((long Free, long Total) space) =>
+        IsBelow(space.Free, Math.Min(options.WarnBelowMegabytes * Megabyte, space.Total / SmallDiskWarnPart), isLow);
+
+    private void NoteLow(string place, (long Free, long Total) space)
+    {
+        if (IsLow(space) == isLow)
+            return;
+        isLow = !isLow;
+        if (isLow)
+            Log.Low(logger, place, space.Free / Megabyte);
+        else
+            Log.Enough(logger, place, space.Free / Megabyte);
     }
 
     private void LogFullOnce(string reason)
@@ -162,12 +219,7 @@ public sealed partial class DiskSpaceMonitor : Job
             || text.Contains("disk of the data folder is full", StringComparison.Ordinal)
         );
 
-    private static bool IsBelow(long free, long limit, bool before, out bool changed)
-    {
-        var now = free < (before ? limit * Margin : limit);
-        changed = now != before;
-        return now;
-    }
+    private static bool IsBelow(long free, long limit, bool wasBelow) => free < (wasBelow ? limit * Margin : limit);
 
     // Null if there is no data folder (yet), as in the gateway, or if the system does not report the space.
     private static (long Free, long Total)? Measure(string folder)

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Senders;
 using MassTransit;
@@ -48,6 +49,7 @@ public static class ModuleHost
             module.Use(app);
             app.MapModule(module);
         }
+        app.UseDiskReserve();
     }
 
     /// <summary>Maps the endpoints of a module.</summary>

@@ -75,6 +75,8 @@ public sealed class MongoWriteJournal : WriteJournal
         return mark;
     }
 
+    protected override bool IsDiskFull(Exception exception) => StoreFailure.FromException(exception)?.IsFull == true;
+
     public override async Task<IAsyncEnumerable<IReadOnlyList<string>>?> FindChangesAsync(
         string part,
         string mark,

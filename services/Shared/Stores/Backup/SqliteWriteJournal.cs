@@ -66,6 +66,8 @@ public sealed class SqliteWriteJournal : WriteJournal
         return mark;
     }
 
+    protected override bool IsDiskFull(Exception exception) => StoreFailure.FromException(exception)?.IsFull == true;
+
     public override Task<IAsyncEnumerable<IReadOnlyList<string>>?> FindChangesAsync(
         string part,
         string mark,
