@@ -46,7 +46,7 @@ export function options(url, defaults) {
 }
 
 export function install(...packages) {
-  const programs = { varnish: 'varnishd', 'nghttp2-client': 'h2load' };
+  const programs = { varnish: 'varnishd', 'nghttp2-client': 'h2load', 'libjpeg-turbo-progs': 'cjpeg' };
   const missing = packages.filter(
     name => spawnSync('sh', ['-c', `command -v ${programs[name] ?? name} || test -x /usr/sbin/${name}`]).status !== 0,
   );
