@@ -136,6 +136,43 @@ public sealed class DiskReserveTests(OneProcessSite site) : IClassFixture<OnePro
     }
 
     [Fact]
+    public async Task A_kill_behind_a_new_item_in_an_agencys_queue_is_taken()
+    {
+        object[] entries = [Entry("Herons", "usable", 1)];
+        await using var agency = await LocalWebServer.StartAsync(context =>
+            context.Response.WriteAsJsonAsync(new { entries })
+        );
+        var address = $"http://127.0.0.1:{agency.Port}/wireq/key/entries.json";
+        var source = "/api/sources/" + (await ApiCall.SendAsync(site, "POST /api/sources", new { address }))["id"];
+        Assert.Equal("200: 1", await PollAsync());
+
+        Leave(TwoReserves);
+        entries = [Entry("Storks", "usable", 1), Entry("Herons", "canceled", 2)];
+
+        Assert.Equal("200: 0", await PollAsync());
+
+        async Task<string> PollAsync()
+        {
+            var poll = await ApiCall.SendAsync(site, $"POST {source}/poll");
+            await site.SettleAsync();
+            return $"{poll.Status}: {(await ApiCall.SendAsync(site, "GET /api/search?q=Herons"))["total"]}";
+        }
+
+        static object Entry(string word, string pubstatus, int version) =>
+            new
+            {
+                urn = "urn:example:" + word,
+                version,
+                version_created = $"2026-05-03T0{version}:00:00Z",
+                pubstatus,
+                language = "en",
+                headline = word + " are back",
+                article_html = $"<p>{word} were seen.</p>",
+                _wireq_receipt = word,
+            };
+    }
+
+    [Fact]
     public async Task A_rendition_is_served_but_not_stored()
     {
         var picture = await TestPicture.UploadAsync(site);

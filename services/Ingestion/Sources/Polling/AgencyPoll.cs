@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Text;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Text;
 
@@ -158,7 +159,17 @@ internal sealed class AgencyPoll(
             var reason = $"Its text could not be downloaded: {failure.Detail}";
             return await RetryAsync(item, reason, isRefusal ? RefusalRetryTime : OutageRetryTime, cancellation);
         }
-        var result = await IngestAsync(item.ToDocument(text.Value), cancellation);
+        Result<FeedIngestResult> result;
+        try
+        {
+            result = await IngestAsync(item.ToDocument(text.Value), cancellation);
+        }
+        catch (DiskFullException)
+        {
+            // The kills behind it must still act, but further texts would only use up the quota.
+            failedDownloads = MaxFailedDownloads;
+            return Postpone(item, FindFirstFailure(item), "It waits for disk space.");
+        }
         if (result.Problem is { IsOverBudget: false } problem)
             return await RejectAsync(item, item.Defect ?? problem.Detail, cancellation);
         if (result.Value is not { } ingested || ingested is { IsComplete: false, Accepted: 0 })

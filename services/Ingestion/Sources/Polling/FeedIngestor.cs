@@ -70,7 +70,9 @@ internal sealed class FeedIngestor(
 
         var (identified, known) = ItemMatcher.Identify(found, source.State.KnownItems);
         var (changed, fresh) = await FindChangesAsync(source, KeepNewestVersions(identified, dropped), cancellation);
-        var due = TakeForOnePoll(changed, source.FullContent);
+        // On a full disk the backlog does not shrink, and must not hide a kill.
+        var killsFirst = changed.OrderBy(item => item.Incoming.Article.Status != ArticleStatus.Withdrawn);
+        var due = TakeForOnePoll([.. killsFirst], source.FullContent);
         if (due.Count < changed.Count)
             dropped.Add($"{changed.Count - due.Count} more items are left for the next polls, because they are many.");
         IReadOnlyList<PendingArticle> incoming = source.FullContent

@@ -3,6 +3,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Ingestion.Sources.WebSub;
@@ -26,7 +27,8 @@ internal sealed partial class FeedPoller(
     IOptions<IngestionOptions> options,
     IOptions<SiteOptions> site,
     TimeProvider time,
-    ILogger<FeedPoller> logger
+    ILogger<FeedPoller> logger,
+    SendingHold? hold = null
 )
 {
     // Larger feeds are treated like those of slow hosts, of which only a few are fetched at a time. Reading a feed
@@ -129,6 +131,13 @@ internal sealed partial class FeedPoller(
 
     private async Task<PollResult> PollExclusiveAsync(FeedSource source, bool postpones, CancellationToken cancellation)
     {
+        if (hold is { IsOn: true } && SourceSenders.IsQueue(source))
+        {
+            var held = source.State with { NextPoll = time.Now() + AgencyPoll.Interval };
+            await sources.SetStateAsync(source.Id, held, cancellation);
+            return new PollResult { Error = SendingHold.Reason };
+        }
+
         var host = source.Host ?? new Uri(source.Address).Host;
         var reading = new SourceReadBudget(queue, source, options.Value, site.Value.TimeZone);
         // A queue hides the entries of a response for some minutes, so that response must be read.
