@@ -180,7 +180,7 @@ internal static class StorageBackup
         string id,
         string medium,
         HttpRequest request,
-        IMediaStore store,
+        [FromServices] S3MediaStore store,
         WriteJournal journal,
         CancellationToken cancellation
     )
@@ -190,7 +190,9 @@ internal static class StorageBackup
             return Results.BadRequest();
         using var master = new MemoryStream();
         await request.Body.CopyToAsync(master, cancellation);
-        await journal.SaveAsync(store, facts, master.ToArray(), cancellation);
+        var content = master.ToArray();
+        await store.RepairAsync(id, content, cancellation);
+        await journal.SaveAsync(store, facts, content, cancellation);
         return Results.NoContent();
     }
 

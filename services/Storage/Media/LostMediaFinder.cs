@@ -20,7 +20,7 @@ internal sealed class LostMediaFinder(
     ILivePostStore posts,
     SiteRecords records,
     RecordingCollections recordings,
-    IChunkStore chunks
+    ChunkedFiles chunks
 )
 {
     private const int PageSize = 200;
@@ -62,6 +62,7 @@ internal sealed class LostMediaFinder(
             // Thousands of articles may share one picture.
             .Where(id => !lost.Contains(id))
             .Where(IsLostPictureAsync)
+            .Concat(media.ListLostAsync(cancellation))
             .Concat(ListLostFilesAsync(recordings.Published, cancellation))
             .Concat(ListLostFilesAsync(recordings.Originals, cancellation))
             .Where(lost.Add);
@@ -77,10 +78,12 @@ internal sealed class LostMediaFinder(
         async ValueTask<bool> IsLostAsync(StoredRecording file, CancellationToken stopping)
         {
             var count = (int)((file.Facts.Size + IChunkStore.ChunkBytes - 1) / IChunkStore.ChunkBytes);
-            if (file.IsInS3 || await chunks.HasChunksAsync(file.File, count, stopping))
+            if (await chunks.GetStore(file.IsInS3).HasChunksAsync(file.File, count, stopping))
                 return false;
             // It may have been deleted, replaced or moved meanwhile.
-            return await files.FindAsync(file.Id, stopping) is { IsInS3: false } current && current.File == file.File;
+            return await files.FindAsync(file.Id, stopping) is { } current
+                && current.File == file.File
+                && current.IsInS3 == file.IsInS3;
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Broadsheet.Contracts;
 using Broadsheet.S3;
 using Broadsheet.Stores.Documents;
@@ -41,6 +42,35 @@ internal sealed partial class S3MediaStore(
         !await local.IsCompleteAsync(id, cancellation)
         && await FindRemoteAsync(id, cancellation) is null
         && await FindKilledAsync(id, cancellation) is null;
+
+    /// <summary>The ids of the pictures whose master the bucket has lost.</summary>
+    public async IAsyncEnumerable<string> ListLostAsync([EnumeratorCancellation] CancellationToken cancellation)
+    {
+        if (bucket is null)
+            yield break;
+        // The catalog is sorted by id, so one listing serves all pictures with the same first digit.
+        var digit = "";
+        var names = new HashSet<string>();
+        await foreach (var remote in catalog.ScanPagesAsync(cancellation))
+        {
+            if (remote.Id[..1] != digit)
+            {
+                digit = remote.Id[..1];
+                names = [.. (await bucket.ListAsync(GetMasterName(digit), cancellation)).Select(entry => entry.Name)];
+            }
+            if (!names.Contains(GetMasterName(remote.Id)) && await IsLostAsync(remote.Id, cancellation))
+                yield return remote.Id;
+        }
+    }
+
+    /// <summary>Puts a master from a backup into the bucket, if that has lost it.</summary>
+    public async Task RepairAsync(string id, byte[] master, CancellationToken cancellation)
+    {
+        if (!await IsLostAsync(id, cancellation))
+            return;
+        await bucket!.WriteAsync(GetMasterName(id), master, cancellation);
+        await DeleteIfKilledAsync(id);
+    }
 
     public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
     {
@@ -192,6 +222,10 @@ internal sealed partial class S3MediaStore(
                 .Where(entry => !kept.Contains(Path.GetFileName(entry.Name)))
                 .Select(entry => target.DeleteAsync(entry.Name, cancellation))
         );
+
+    private async Task<bool> IsLostAsync(string id, CancellationToken cancellation) =>
+        await FindRemoteAsync(id, cancellation) is { } remote
+        && !await RequireBucket(remote).ExistsAsync(GetMasterName(id), cancellation);
 
     // A kill counts from its record, even if S3 was down and still has the files.
     private async Task<S3Medium?> FindRemoteAsync(string id, CancellationToken cancellation) =>

@@ -11,6 +11,9 @@ internal sealed class S3ChunkStore(S3Bucket bucket) : IChunkStore
     public Task<byte[]?> ReadAsync(string file, int index, CancellationToken cancellation) =>
         bucket.ReadAsync(GetName(file, index), cancellation);
 
+    public async Task<bool> HasChunksAsync(string file, int count, CancellationToken cancellation) =>
+        (await bucket.ListAsync($"recordings/{file}/", cancellation)).Count >= count;
+
     public async Task DeleteAsync(string file, CancellationToken cancellation) =>
         await Parallel.ForEachAsync(
             await bucket.ListAsync($"recordings/{file}/", cancellation),

@@ -41,6 +41,21 @@ public abstract class S3MediaStoreTests : MediaStoreTests, IAsyncLifetime
     private protected override async Task AssertNothingIsLeftAsync() => Assert.Empty(await s3.ListAsync());
 
     [Fact]
+    public async Task A_master_that_the_bucket_has_lost_is_found_and_repaired()
+    {
+        var store = Open(s3.Bucket);
+        foreach (var digit in "abc")
+            await store.SaveAsync(Medium(digit), Bytes(10), default);
+        await store.DeleteAsync(Medium('c').Id, default);
+        await s3.Bucket.DeleteAsync("masters/" + Id, default);
+        Assert.Equal([Id], await store.ListLostAsync(default).ToListAsync());
+
+        await store.RepairAsync(Id, Bytes(10), default);
+
+        Assert.Equal(Bytes(10), await store.FindMasterAsync(Id, default));
+    }
+
+    [Fact]
     public async Task New_pictures_go_to_S3_and_old_ones_are_served_before_and_after_their_move()
     {
         foreach (var digit in "ac")
