@@ -1,6 +1,8 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Backup;
@@ -9,6 +11,7 @@ namespace Broadsheet.Tool.Backup;
 internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action<string> warn)
 {
     private const int PicturesAtOnce = 8;
+    private const int IdsAtOnce = 500;
 
     /// <summary>Fetches pictures, some at a time, and returns their records in the same order.</summary>
     /// <param name="media">The site's records.</param>
@@ -35,14 +38,11 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action
 
         // The site no longer lists the rest. Left out, their files would expire with the earlier generations.
         var kept = 0;
-        foreach (var picture in known.Values)
-            if (
-                await IsNeededAsync(picture.Medium.Id, cancellation)
-                && await folder.HasPictureAsync(picture, cancellation)
-            )
+        foreach (var id in await ListNeededAsync(known.Keys, cancellation))
+            if (await folder.HasPictureAsync(known[id], cancellation))
             {
                 kept++;
-                yield return Serialize(picture);
+                yield return Serialize(known[id]);
             }
         if (kept > 0)
             warn(
@@ -72,7 +72,29 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action
             JsonSerializer.SerializeToUtf8Bytes(picture, JsonDefaults.Options);
     }
 
-    private async Task<bool> IsNeededAsync(string id, CancellationToken cancellation)
+    private async Task<HashSet<string>> ListNeededAsync(IReadOnlyCollection<string> ids, CancellationToken cancellation)
+    {
+        var needed = new HashSet<string>();
+        foreach (var some in ids.Chunk(IdsAtOnce))
+        {
+            using var response = await site.Http.PostAsJsonAsync("/api/backup/pictures/used", some, cancellation);
+            // A site of an earlier release cannot tell.
+            if (response.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
+                return [];
+            response.EnsureSuccessStatusCode();
+            needed.UnionWith((await response.Content.ReadFromJsonAsync<string[]>(cancellation))!);
+        }
+        // A draft may still name a picture that was killed.
+        if (needed.Count > 0)
+            await foreach (var line in BackupCommand.ReadLinesAsync(site, BackupPartNames.KilledPictures, cancellation))
+                needed.Remove((string)JsonNode.Parse(line)!["id"]!);
+        foreach (var id in ids)
+            if (await IsInArticleAsync(id, cancellation))
+                needed.Add(id);
+        return needed;
+    }
+
+    private async Task<bool> IsInArticleAsync(string id, CancellationToken cancellation)
     {
         using var response = await site.Http.GetAsync($"/api/backup/pictures/{id}", cancellation);
         return response.StatusCode switch

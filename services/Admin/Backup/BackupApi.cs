@@ -36,6 +36,7 @@ internal static class BackupApi
         backup.MapDelete("/{part}", HandlePartAsync);
         backup.MapGet("/{part}", HandlePartAsync);
         backup.MapPost("/{part}", HandlePartAsync).WithMetadata(BackupRoutes.BodyLimit);
+        backup.MapPost("/pictures/used", FindUsedAsync).AllowDiskReserve();
         backup.MapGet("/pictures/{id}", ForwardPictureAsync);
         backup.MapPut("/pictures/{id}", ForwardPictureAsync).WithMetadata(BackupRoutes.BodyLimit);
     }
@@ -102,6 +103,14 @@ internal static class BackupApi
             return Results.Problem($"target: give one line of 1 to {MaxTarget} characters.", statusCode: 400);
         await log.RecordFinishedAsync(run.Target, cancellation);
         return Results.NoContent();
+    }
+
+    // An erasure of no article changes nothing, and names the pictures that drafts, fronts and terms use.
+    private static async Task<IResult> FindUsedAsync(HttpRequest request, ErasureCleanup modules)
+    {
+        var ids = await RequestBody.ReadJsonAsync<string[]>(request);
+        var used = ids.Ok ? await modules.DeleteRecordsAsync([], ids.Value, request.HttpContext.RequestAborted) : ids;
+        return used.Ok ? Results.Ok(used.Value) : used.Problem.ToHttpResult();
     }
 
     private static Task SetRestoreLogAsync(JsonElement json, IRestoreLogStore log, CancellationToken cancellation) =>

@@ -77,7 +77,7 @@ internal sealed class FrontStore(
     )
     {
         var fronts = await RewriteAsync(slot => articleIds.Contains(slot.ArticleId) ? null : slot, cancellation);
-        if (fronts.Count > 0)
+        if (fronts.Count > 0 && articleIds.Count > 0)
             await recordRows.Journal!.NoteRemovalAsync(SiteRecordRow.Schema.Name, cancellation);
         var slots = fronts.SelectMany(front => front.ListSlots());
         return media.Intersect(slots.Select(slot => slot.Picture?.MediaId).OfType<string>());

@@ -112,6 +112,9 @@ public sealed class LostStoreTests
         var killed = await PublishPictureAsync(site);
         var erased = await PublishPictureAsync(site);
         var deleted = await TestPicture.UploadAsync(site);
+        var drafted = await TestPicture.UploadAsync(site);
+        var pictures = new[] { drafted.Id, killed.Id }.Select(mediaId => new { mediaId });
+        await origin.SendAsync("POST", "/api/drafts", new { article = new { headline = "Later", pictures } });
         var recording = await ApiCall.UploadRecordingAsync(site);
         await origin.RunAsync(0, backup);
         await origin.SendAsync("PATCH", $"/api/articles/{withdrawn.Story.Id}", new { status = "Withdrawn" });
@@ -123,10 +126,10 @@ public sealed class LostStoreTests
         Assert.DoesNotContain("are missing", await ReadDoctorAsync(site));
 
         await DestroyAsync(site, "media", "masters.files");
-        Assert.Contains("has lost 2 pictures", await origin.RunAsync(0, backup));
+        Assert.Contains("has lost 3 pictures", await origin.RunAsync(0, backup));
         await origin.RunAsync(0, backup);
         var files = Directory.GetFiles(Path.Combine(folder, "pictures"), "*", SearchOption.AllDirectories);
-        Assert.Equal(new[] { shown.Id, withdrawn.Id }.Order(), files.Select(Path.GetFileName).Order());
+        Assert.Equal(new[] { shown.Id, withdrawn.Id, drafted.Id }.Order(), files.Select(Path.GetFileName).Order());
 
         await DestroyAsync(site, "recordings", "recordingChunks");
         await site.AdvanceAsync(NextCheck);
