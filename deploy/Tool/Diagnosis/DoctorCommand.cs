@@ -35,13 +35,21 @@ internal static class DoctorCommand
                     foreach (var trouble in troubles)
                         Console.WriteLine($"{trouble.Problem}\n  {trouble.Remedy}");
                 if (!parsed.GetValue(GlobalOptions.Json))
-                    foreach (var line in DiskReport.Describe(facts))
-                        Console.Error.WriteLine(line);
-                if (facts.Status?.HasTranscoder == false && !parsed.GetValue(GlobalOptions.Json))
-                    Console.Error.WriteLine(WithoutTranscoder);
+                    foreach (var note in ListNotes(facts))
+                        Console.Error.WriteLine(note);
                 return troubles.Count == 0 ? 0 : 1;
             }
         );
+    }
+
+    private static IEnumerable<string> ListNotes(SiteFacts facts)
+    {
+        if (facts.Status?.Role == SiteRole.Copy)
+            yield return AddressReport.CopyNotice;
+        foreach (var line in DiskReport.Describe(facts))
+            yield return line;
+        if (facts.Status?.HasTranscoder == false)
+            yield return WithoutTranscoder;
     }
 
     // From inside, a site's own public URL often cannot be reached although readers reach it.

@@ -130,6 +130,8 @@ internal static class ProcessTroubleFinder
     private static string GetWarningRemedy(string name, string part) =>
         part switch
         {
+            "address" => "If the site has moved, stop the old one and run broadsheet address moved. "
+                + "Otherwise run broadsheet address copy.",
             "disk" => DiskReport.Remedy,
             "stores" or "lost media" =>
                 "Keep your backups, and restore the data as docs/runbooks/lost-data.md describes.",

@@ -11,6 +11,8 @@ internal sealed record SiteState
     public string Version { get; init; } = "";
     public DateTimeOffset Time { get; init; }
     public string Address { get; init; } = "";
+    public SiteRole Role { get; init; }
+
     public string Bus { get; init; } = "memory";
     public bool BusConnected { get; init; } = true;
     public string Database { get; init; } = "sqlite";

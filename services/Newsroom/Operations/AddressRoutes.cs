@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Ingestion;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -15,6 +16,7 @@ internal static class AddressRoutes
                 .MapPost("/address/" + answer, (IngestionClient api, AuditLog audit, Actor actor) =>
                     AnswerAsync(answer, api, audit, actor)
                 )
+                .AllowDiskReserve()
                 .Require(Permissions.Administer);
     }
 

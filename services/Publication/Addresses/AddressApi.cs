@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site.Addresses;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -31,11 +32,13 @@ internal static class AddressApi
             )
             .WithSummary("Confirm that the site has moved to its present address, and send what has waited")
             .ProducesProblem(409)
+            .AllowDiskReserve()
             .Audit("address.moved");
         api.MapPost("/site/address/copy", async (AddressKeeper keeper, CancellationToken cancellation) =>
                 TypedResults.Ok(await keeper.ConfirmCopyAsync(cancellation))
             )
             .WithSummary("Declare the site a copy, which sends nothing")
+            .AllowDiskReserve()
             .Audit("address.copy");
 
         // The first and the last step of a restore.

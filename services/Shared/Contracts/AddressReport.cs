@@ -12,12 +12,14 @@ public sealed record AddressReport(
     IReadOnlyList<string> FormerAddresses
 )
 {
+    public const string CopyNotice = "This site is a copy, so it sends nothing to readers, partners or other services.";
+
     /// <summary>The role and its effect, for operators.</summary>
     public string Describe() =>
         Role switch
         {
             SiteRole.Original => $"This is the real site, at {Address}.",
-            SiteRole.Copy => "This site is a copy, so it sends nothing to readers, partners or other services.",
+            SiteRole.Copy => CopyNotice,
             _ => $"This site's data comes from {OriginalAddress}, so everything that it would send is on hold. "
                 + "Answer in the newsroom, or run broadsheet address moved or broadsheet address copy.",
         };

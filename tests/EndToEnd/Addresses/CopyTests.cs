@@ -27,7 +27,7 @@ public sealed class CopyTests
         await copy.RunAsync(0, "restore", backup, "--continue");
         await copy.Site.RestartAsync();
 
-        Assert.Equal("Copy", await copy.Site.ReadRoleAsync());
+        Assert.Contains("This site is a copy", (await CommandLine.RunAsync(copy.Site, "doctor")).Output);
         Assert.Contains("belongs to the original", await copy.RunAsync(2, "backup", backup));
         await copy.RunAsync(0, "backup", backup + "-copy");
         await copy.RunAsync(0, "backup", backup + "-copy");

@@ -78,7 +78,7 @@ public sealed class DomainMoveTests
         var recording = (await UploadRecordingAsync(site))["url"];
         var body = $"""
             {story.Body}
-            <p><a href="/about">Us</a>, <a href="{document}">agenda</a>, <a href="/news">{First}/news</a></p>
+            <p><a href="/about">Us</a>, <a href="{document}">agenda</a></p>
             <img src="/media/{picture}" alt="A quay"><audio src="{recording}"></audio>
             <p><a href="/_live/news">▶ News</a></p>
             """;
@@ -111,7 +111,7 @@ public sealed class DomainMoveTests
         await started.SendAsync(
             "POST",
             $"/api/articles/{story.Id}/posts",
-            new { body = "<a href='/about'>Sailed</a>" }
+            new { body = $"Sailed: <a href='/news'>{First}/news</a>" }
         );
         await story.WaitForPageAsync("Sailed");
         return fields;
