@@ -7,6 +7,7 @@
 // The peak is the kernel's VmHWM: all resident memory of the process, with the picture decoder and mapped files.
 // No limit is set, so the garbage collector has no reason to save.
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { article, ask, KEY, oneProcess, pathOf, publish } from './platform.mjs';
 import { install, options, owned, pause, table } from './servers.mjs';
@@ -20,8 +21,8 @@ const PAUSE_MILLISECONDS = 100;
 
 // A progressive JPEG is the hard case, because its decoder holds the whole picture.
 function createPhoto(seed) {
-  const pixels = Buffer.alloc(8000 * 6000 * 3);
-  for (let at = 0; at < pixels.length; at++) pixels[at] = (seed * (at % 24_000)) / 400 + Math.random() * 24;
+  const pixels = createHash('shake128', { outputLength: 8000 * 6000 * 3 }).update(`${seed}`).digest();
+  for (let at = 0; at < pixels.length; at++) pixels[at] = (seed * (at % 24_000)) / 400 + (pixels[at] % 24);
   const input = Buffer.concat([Buffer.from('P6 8000 6000 255\n'), pixels]);
   return execFileSync('cjpeg', ['-progressive', '-quality', '85'], { input, maxBuffer: 1e8 });
 }

@@ -7,7 +7,7 @@
 //   --photos   a folder of JPEG photographs, used in turn; each item gets a file of its own
 //   --items    items a day. A third run has ten times as many
 import { execFileSync } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -24,8 +24,10 @@ const files = readdirSync(photos)
 const HOOK = join(root, 'tests/bench/wire/bin/Release/net10.0/Broadsheet.Bench.Wire.dll');
 // As in StartupHook.cs.
 const STEP_DAYS = 5;
-const WORDS = Array.from({ length: 5000 }, () => randomBytes(3).toString('hex'));
-const write = count => Array.from({ length: count }, () => WORDS[Math.floor(Math.random() * WORDS.length)]).join(' ');
+let written = 0;
+const WORDS = Array.from({ length: 5000 }, (_, number) => hash('sha1', `word ${number}`).slice(0, 6));
+const chooseWord = () => WORDS[hash('sha1', `${written++}`, 'buffer').readUInt32BE() % WORDS.length];
+const write = count => Array.from({ length: count }, chooseWord).join(' ');
 
 let listed = [];
 const feed = createServer((request, response) => {
@@ -39,10 +41,10 @@ const feed = createServer((request, response) => {
 await once(feed, 'listening');
 const address = `http://127.0.0.1:${feed.address().port}/`;
 
-// Allocated bytes, without SQLite's logs, which have a fixed limit.
+// Allocated bytes, without SQLite's logs and the ballast, which have fixed limits.
 function measure(path) {
   const stat = statSync(path, { throwIfNoEntry: false });
-  if (!stat || path.endsWith('-wal')) return 0;
+  if (!stat || path.endsWith('-wal') || path.endsWith('ballast')) return 0;
   const children = stat.isDirectory() ? readdirSync(path) : [];
   return children.reduce((sum, name) => sum + measure(join(path, name)), stat.blocks * 512);
 }
