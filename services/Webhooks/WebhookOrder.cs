@@ -125,11 +125,13 @@ internal sealed class WebhookOrder(SubscriberStore store, TimeProvider time)
             && (later.Body is not null || !WebhookMessage.IsWithdrawal(earlier.Type))
         );
 
-    private bool IsSending(Delivery message) => message.SendingUntil > time.Now();
+    private bool IsSending(Delivery message) => StoredTimes.IsLeased(message.SendingUntil, SendingLimit, time.Now());
 
-    // A webhook that rejects one message must not lose three days of later ones.
-    private static bool IsAwaited(Delivery message) =>
+    // A webhook that rejects one message must not lose three days of later ones. Nor does a correction wait for a
+    // message that was queued while the clock was ahead.
+    private bool IsAwaited(Delivery message) =>
         message.Due is not null
+        && !StoredTimes.IsAhead(message.Created, time.Now())
         && message is not { Attempts: > 0, Log: [.., { Status: >= 400 and < 500 and not (408 or 429) }] };
 
     private static Delivery Supersede(Delivery message) => message with { Due = null, IsSuperseded = true };

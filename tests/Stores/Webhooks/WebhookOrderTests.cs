@@ -36,6 +36,17 @@ public abstract class WebhookOrderTests : IHttpClientFactory
     }
 
     [Fact]
+    public async Task A_correction_does_not_wait_for_a_message_from_a_clock_that_was_ahead()
+    {
+        await SubscribeAsync();
+        await QueueAsync(1);
+        time.AdjustTime(time.Now().AddDays(-1));
+        await QueueAsync(2);
+        await DeliverAsync(minutes: 1);
+        Assert.Equal(["article.updated 2"], accepted);
+    }
+
+    [Fact]
     public async Task A_kill_cancels_what_waits_and_a_revival_follows_it()
     {
         await SubscribeAsync();
