@@ -39,6 +39,16 @@ public sealed class ArticlePatchTests
             .Then<Article>(edit => edit.Article);
 
     [Fact]
+    public void An_article_that_a_wrong_clock_dated_ahead_can_be_changed()
+    {
+        var ahead = Article with { FirstPublished = Noon.AddDays(30), Updated = Noon.AddDays(30) };
+        var whole = ArticleDocument.FromArticle(ahead) with { Headline = "Open" };
+
+        Assert.Null(ArticlePatch.Apply(ahead, new() { ["status"] = "Withdrawn" }, new(), Noon).Problem);
+        Assert.Equal(["headline"], ArticlePatch.Replace(ahead, whole, new(), Noon).Value?.Fields);
+    }
+
+    [Fact]
     public void A_patch_leaves_every_other_member_as_it_was()
     {
         var patched = Apply("""{ "headline": " Bridge  open ", "standfirst": null }""").Value!;

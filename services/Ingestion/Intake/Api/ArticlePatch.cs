@@ -163,6 +163,8 @@ internal static class ArticlePatch
         var draft = sent.ToDraft() with
         {
             FirstPublished = isRedated ? sent.FirstPublished : null,
+            // The stored time is not the client's to correct, although a wrong clock may have put it far ahead.
+            Updated = sent.Updated == current.Updated ? null : sent.Updated,
             // "und" means that the language was not recognised. Clients cannot set it.
             Language = fields.Contains("language") ? sent.Language : null,
             // A withdrawn article must be whole too, because it may be published again.
