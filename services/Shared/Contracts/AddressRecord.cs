@@ -13,7 +13,7 @@ public sealed record AddressRecord(string Address) : ExtensibleRecord
     /// <summary>The first public address, with which the ids in feeds begin; null until there is one.</summary>
     public string? IdBase { get; init; }
 
-    /// <summary>The address at which somebody has answered that the site is a copy.</summary>
+    /// <summary>The address at which the data has run as a copy, by an answer or by a setting.</summary>
     public string? CopyAt { get; init; }
 
     /// <summary>The address from which somebody has answered that the site has moved.</summary>

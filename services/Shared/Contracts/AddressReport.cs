@@ -3,7 +3,7 @@ namespace Broadsheet.Contracts;
 /// <summary>Says whether a site is the real one or a copy.</summary>
 /// <param name="Role">Only the original sends anything.</param>
 /// <param name="Address">The configured address.</param>
-/// <param name="OriginalAddress">The address of the real site, as the data remembers it.</param>
+/// <param name="OriginalAddress">The address of the real site, or of the copy from which the data has returned.</param>
 /// <param name="FormerAddresses">The other addresses that the data has had.</param>
 public sealed record AddressReport(
     SiteRole Role,

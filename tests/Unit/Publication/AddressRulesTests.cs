@@ -30,6 +30,20 @@ public sealed class AddressRulesTests
         Assert.Equal(SiteRole.Undecided, AddressRules.GetRole(Start(Real), new() { Address = Other, MovedTo = Real }));
     }
 
+    [Theory]
+    [InlineData(Real)]
+    [InlineData(Other)]
+    public void Data_that_has_run_as_a_copy_becomes_real_only_by_an_answer(string firstAddress)
+    {
+        var tried = AddressRules.Visit(Start(firstAddress), new() { Address = Other, IsCopy = true });
+        var real = new SiteOptions { Address = Real };
+
+        Assert.Equal(SiteRole.Copy, AddressRules.GetRole(tried, new() { Address = Other }));
+        Assert.Contains("comes from " + Other, new SiteAddresses(tried, real).Report.Describe());
+        Assert.Equal(SiteRole.Undecided, AddressRules.GetRole(AddressRules.Restore(Start(Real), tried), real));
+        Assert.Equal(SiteRole.Original, AddressRules.GetRole(AddressRules.Move(tried, real), real));
+    }
+
     [Fact]
     public void A_later_backup_raises_the_question_again_unless_somebody_has_answered_it()
     {

@@ -18,7 +18,8 @@ public static class AddressRules
             return SiteRole.Original;
         if (IsSameSite(record.CopyAt, site.Address))
             return SiteRole.Copy;
-        return isAtHome ? SiteRole.Original : SiteRole.Undecided;
+        // What was tried on a copy still waits to be sent, also if the data returns to the real address.
+        return isAtHome && record.CopyAt is null ? SiteRole.Original : SiteRole.Undecided;
     }
 
     /// <summary>The record after a start with these settings; the same object if it has nothing to learn.</summary>
@@ -30,6 +31,8 @@ public static class AddressRules
         var unknown = declared.Append(address).Except(next.Known).ToList();
         if (unknown.Count > 0)
             next = next with { Known = [.. next.Known, .. unknown] };
+        if (site.IsCopy)
+            next = next with { CopyAt = address };
         if (GetRole(next, site) == SiteRole.Original)
             next = Move(next, site);
         return next == record ? record : next;
@@ -52,7 +55,7 @@ public static class AddressRules
             return restored;
         if (own.MovedFrom == restored.Address)
             return own;
-        return restored with { Known = [.. restored.Known.Union(own.Known)], CopyAt = own.CopyAt };
+        return restored with { Known = [.. restored.Known.Union(own.Known)], CopyAt = own.CopyAt ?? restored.CopyAt };
     }
 
     /// <summary>Whether it is the address of a site that was never given one. No reader can have it.</summary>

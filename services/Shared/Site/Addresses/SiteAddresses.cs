@@ -12,8 +12,11 @@ public sealed class SiteAddresses
         var record = AddressRules.Visit(stored, site);
         var address = AddressRules.ToOrigin(site.Address);
         List<string> former = [.. record.Known.Except([address])];
-        Report = new(AddressRules.GetRole(record, site), address, record.Address, former);
-        PublicFormer = [.. former.Where(url => !AddressRules.IsLocal(url)).Select(url => new Uri(url))];
+        var origin = record.Address == address ? record.CopyAt ?? address : record.Address;
+        Report = new(AddressRules.GetRole(record, site), address, origin, former);
+        IsFromTrial = AddressRules.IsLocal(record.Address);
+        // A proxy or a health check may still use a loopback address, and must not be redirected.
+        PublicFormer = [.. former.Select(url => new Uri(url)).Where(url => !url.IsLoopback)];
         Links = new(address, former);
         idBase = record.IdBase ?? address;
     }
@@ -23,7 +26,7 @@ public sealed class SiteAddresses
     public bool IsOriginal => Report.Role == SiteRole.Original;
 
     /// <summary>Whether the data comes from a trial on <c>localhost</c>.</summary>
-    public bool IsFromTrial => AddressRules.IsLocal(Report.OriginalAddress);
+    public bool IsFromTrial { get; }
 
     /// <summary>The former addresses that readers and other services may have.</summary>
     public IReadOnlyList<Uri> PublicFormer { get; }
