@@ -13,7 +13,8 @@ public sealed class DomainMoveTests
 {
     private const string First = "http://first.localhost";
     private const string Third = "http://third.localhost";
-    private const string Ids = """(?:<guid[^>]*>|<id>|(?:"id":|"uri":|guid=|residref=) ?")http[^"<]+""";
+    private const string Ids =
+        """(?:<guid[^>]*>|<id>|(?:"id":|"uri":|guid=|residref=) ?")http://[^/]+/(?!media)[^"<]+""";
 
     private static readonly string[] Feeds =
     [
@@ -88,7 +89,11 @@ public sealed class DomainMoveTests
             name = "News",
             streams = (string[])["https://tv.example/news.m3u8"],
         };
-        await started.SendAsync("PATCH", "/api/site/settings", new { channels = new[] { channel } });
+        await started.SendAsync(
+            "PATCH",
+            "/api/site/settings",
+            new { channels = new[] { channel }, css = $"h1 {{ background: url({First}/media/{picture}/320.jpg) }}" }
+        );
         await started.SendAsync(
             "POST",
             "/api/site/pages",

@@ -74,10 +74,17 @@ public sealed class OwnLinks
         record.Kind switch
         {
             SiteRecordKinds.Address => record,
+            _ when record.Json is null || !HasFormer => record,
             // Their links must be https, and a single other one would make all settings invalid.
-            SiteRecordKinds.Settings when !address.StartsWith("https:", StringComparison.Ordinal) => record,
+            SiteRecordKinds.Settings when !address.StartsWith("https:", StringComparison.Ordinal) => record with
+            {
+                Json = formerOrigin!.Replace(record.Json, KeepHttps),
+            },
             _ => record with { Json = Update(record.Json) },
         };
+
+    private string KeepHttps(Match origin) =>
+        origin.Value.StartsWith("https:", StringComparison.OrdinalIgnoreCase) ? origin.Value : address;
 
     private Video Update(Video video) =>
         video with
