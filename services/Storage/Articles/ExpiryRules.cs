@@ -38,14 +38,25 @@ internal static class ExpiryRules
     public static bool IsHandledByDesk(StoredArticle stored) =>
         stored is not { IsKeptByDesk: false, PinOrdered: null, KillOrdered: null, Article: { Pin: null, Kill: null } };
 
-    /// <summary>Ids of the other articles that it links to or translates, also in a scheduled change.</summary>
+    /// <summary>Ids of the other articles and media that it refers to, also in a scheduled change.</summary>
     public static IEnumerable<string> ListLinks(StoredArticle stored) =>
         stored
             .Plans.Select(plan => plan.To)
             .Append(stored.Article)
-            .SelectMany(article => new[] { article.Body, article.TranslationOf?.Id, article.CanonicalUrl })
+            .SelectMany(ListTexts)
             .SelectMany(ArticleMentions.ListIds)
+            .Except(ArticlePictures.ListMediaIds(stored.Article))
             .Where(id => !stored.Has(id));
+
+    private static IEnumerable<string?> ListTexts(Article article) =>
+        [
+            article.Body,
+            article.Standfirst,
+            article.TranslationOf?.Id,
+            article.CanonicalUrl,
+            .. article.KeyPoints ?? [],
+            .. article.Notes.Select(note => note.Text),
+        ];
 
     private static List<string> ListSources(StoredArticle stored) =>
         [.. stored.Others.Select(other => other.Article).Append(stored.Article).Select(copy => copy.Source.Id ?? "")];

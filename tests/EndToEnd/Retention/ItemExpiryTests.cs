@@ -31,7 +31,11 @@ public sealed class ItemExpiryTests
             await wire.AddAsync("plain", 1),
             await wire.AddAsync("drafted", 2),
             await wire.AddAsync("credited", 3),
+            await wire.AddAsync("linked", 4),
         ];
+        await new TestStory(site).PostAsync(
+            new { body = $"<p>See <a href='/media/{TestWire.GetPictureId(4)}/320.jpg'>the picture</a>.</p>" }
+        );
         await TestDraft.CreateAsync(
             site,
             new { article = new { pictures = new[] { new { mediaId = TestWire.GetPictureId(2) } } } }
@@ -41,7 +45,7 @@ public sealed class ItemExpiryTests
         var young = await wire.AddAsync("young");
 
         var preview = await ApiCall.SendAsync(site, $"GET {wire.Url}/expiry?days=2");
-        Assert.Equal("4", preview["expiring"]);
+        Assert.Equal("5", preview["expiring"]);
         Assert.Equal($"{kept.Count}", preview["staying"]);
         using var desk = await NewsroomClient.CreateAsync(site, "administrator");
         var form = wire.Url.Replace("/api", "/newsroom") + "/retention";
@@ -56,7 +60,7 @@ public sealed class ItemExpiryTests
             Assert.Equal(410, await ApiCall.GetStatusAsync(site, "/articles/" + id));
         foreach (var id in kept.Append(young))
             Assert.NotNull(await site.GetArticlePageAsync(id));
-        foreach (var picture in Enumerable.Range(0, 4))
+        foreach (var picture in Enumerable.Range(0, 5))
             Assert.Equal(picture == 1 ? 404 : 200, await GetPictureStatusAsync(site, picture));
         Assert.Contains("Ann", await host.GetAsync("/api/media/" + TestWire.GetPictureId(3)));
 
@@ -162,6 +166,8 @@ public sealed class ItemExpiryTests
             }
         );
         await TestDraft.CreateAsync(site, new { article = new { body = await LinkAsync() } });
+        var note = new { kind = "Correction", text = "See /articles/" + await AddAsync() };
+        await new TestStory(site).PostAsync(new { notes = new[] { note } });
         var front = new TestFront(site, "home");
         await front.SendAsync("GET");
         await front.LaunchAsync(new { articleId = await AddAsync() });

@@ -23,6 +23,9 @@ internal sealed class ExpiryScan(
     /// <summary>Whether <see cref="Items"/> has all old items.</summary>
     public bool IsComplete { get; private set; } = true;
 
+    /// <summary>Whether an article or a live post links to this article or file.</summary>
+    public bool IsLinked(string id) => linked.Contains(id);
+
     /// <summary>Reads the archive, or as much of it as the time allows. Returns a problem if Storage is down.</summary>
     public async Task<Problem?> ReadAsync(TimeSpan patience, bool includesExpired, CancellationToken cancellation)
     {

@@ -45,7 +45,7 @@ internal sealed partial class ItemExpiry(
             var expiring = await scan.SelectExpiringAsync(batch, stopping);
             ThrowIfFailed(expiring.Problem);
             if (expiring.Value is [_, ..] items)
-                count += await ExpireAsync(items, stopping);
+                count += await ExpireAsync(items, scan, stopping);
         }
         if (count == 0)
             return;
@@ -97,7 +97,7 @@ internal sealed partial class ItemExpiry(
         );
     }
 
-    private async Task<int> ExpireAsync(List<OldItem> items, CancellationToken stopping)
+    private async Task<int> ExpireAsync(List<OldItem> items, ExpiryScan scan, CancellationToken stopping)
     {
         var ids = items.ConvertAll(item => item.Ids[0]);
         var media = await storage.ListMediaAsync(ids, stopping);
@@ -106,8 +106,9 @@ internal sealed partial class ItemExpiry(
         var used = await modules.DeleteRecordsAsync([], media.Value!, stopping, isExpiry: true);
         ThrowIfFailed(used.Problem);
 
+        List<string> keptMedia = [.. used.Value!, .. media.Value!.Where(scan.IsLinked)];
         // Read again, so that taking a retention back stops a long run.
-        var order = new ExpiryOrder(await ReadCutoffsAsync(stopping), used.Value!);
+        var order = new ExpiryOrder(await ReadCutoffsAsync(stopping), keptMedia);
         var expired = new List<OldItem>();
         foreach (var item in items)
         {
