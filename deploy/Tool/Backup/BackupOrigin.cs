@@ -33,7 +33,8 @@ internal static class BackupOrigin
         CancellationToken cancellation
     )
     {
-        var record = await FindRecordAsync(folder, manifest, cancellation) ?? InferRecord(manifest, site);
+        var record = await FindRecordAsync(folder, manifest, cancellation)
+            ?? await InferRecordAsync(site, folder, manifest, cancellation);
         if (record is null)
             return;
         using var content = JsonContent.Create(record, options: JsonDefaults.Options);
@@ -46,6 +47,18 @@ internal static class BackupOrigin
         var response = await site.PostAsync(AddressCommand.Endpoint + "/check", null, cancellation);
         var report = response.Deserialize<AddressReport>(JsonDefaults.Options)!;
         return report.Role == SiteRole.Original ? null : report.Describe();
+    }
+
+    /// <summary>The article's URL in the latest message of a webhook that has one.</summary>
+    internal static async Task<Uri?> FindAnnouncedUrlAsync(IAsyncEnumerable<byte[]> deliveries)
+    {
+        var latest = await deliveries
+            .Select(line => (string?)JsonNode.Parse(line)!["body"])
+            .Where(body => !string.IsNullOrEmpty(body))
+            .Select(body => JsonNode.Parse(body!)!)
+            .Where(message => message["data"]?["address"] is not null)
+            .MaxByAsync(message => (DateTimeOffset?)message["timestamp"]);
+        return Uri.TryCreate((string?)latest?["data"]!["address"], UriKind.Absolute, out var url) ? url : null;
     }
 
     private static async Task<AddressRecord?> FindRecordAsync(
@@ -65,12 +78,20 @@ internal static class BackupOrigin
             : JsonSerializer.Deserialize<AddressRecord>((string)latest["value"]!, JsonDefaults.Options);
     }
 
-    // Before release 0.6, a backup named only the URL at which the command reached the site. That may be internal.
-    private static AddressRecord? InferRecord(BackupManifest manifest, SiteClient site)
+    // Before release 0.6, a backup named only the URL at which the command reached the site. That may be internal, so
+    // the address that a partner was last told is better evidence.
+    private static async Task<AddressRecord?> InferRecordAsync(
+        SiteClient site,
+        BackupFolder folder,
+        BackupManifest manifest,
+        CancellationToken cancellation
+    )
     {
-        if (!Uri.TryCreate(manifest.Site, UriKind.Absolute, out var url) || url == site.Address)
+        var deliveries = folder.ReadLinesAsync(BackupFolder.ListSegments([manifest], "deliveries"), [], cancellation);
+        var url = await FindAnnouncedUrlAsync(deliveries);
+        if (url is null && (!Uri.TryCreate(manifest.Site, UriKind.Absolute, out url) || url == site.Address))
             return null;
-        var address = manifest.Site.TrimEnd('/');
+        var address = url.GetLeftPart(UriPartial.Authority);
         var isPublic = url.HostNameType == UriHostNameType.Dns && url.Host.Contains('.');
         return isPublic ? new(address) { Known = [address], IdBase = address } : new(address);
     }
