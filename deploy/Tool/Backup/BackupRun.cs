@@ -135,6 +135,8 @@ internal sealed class BackupRun(
         var lines = ReadRestAsync();
         if (name == BackupPartNames.Pictures)
             lines = new PictureCopier(site, folder, warn).CopyAsync(lines, isPartial ? null : previous, cancellation);
+        if (name == BackupPartNames.KilledPictures && !isPartial && previous is not null)
+            lines = new PictureCopier(site, folder, warn).AddLostKillsAsync(lines, previous, cancellation);
         if (isPartial)
             // A site with fewer articles than before has lost some, which only a comparison of all can tell.
             return headers[name].Total < since!.Total

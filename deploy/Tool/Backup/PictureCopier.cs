@@ -47,7 +47,7 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action
         if (kept > 0)
             warn(
                 $"The site has lost {Output.Count(kept, "picture")} that it still uses. The backup keeps its copies. "
-                    + "Bring them back with broadsheet restore and --continue."
+                    + "Bring them back with broadsheet restore and --only-media."
             );
 
         async Task<PictureRecord> SaveAsync(Medium medium)
@@ -70,6 +70,28 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action
 
         static byte[] Serialize(PictureRecord picture) =>
             JsonSerializer.SerializeToUtf8Bytes(picture, JsonDefaults.Options);
+    }
+
+    /// <summary>Adds the kills that the site has lost with its pictures, since they must hold for ever.</summary>
+    public async IAsyncEnumerable<byte[]> AddLostKillsAsync(
+        IAsyncEnumerable<byte[]> kills,
+        BackupManifest previous,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
+    {
+        const string Part = BackupPartNames.KilledPictures;
+        var seen = new HashSet<string>();
+        await foreach (var line in kills)
+        {
+            seen.Add(RecordId.Read(Part, line));
+            yield return line;
+        }
+        await foreach (var line in folder.ReadLinesAsync(BackupFolder.ListSegments([previous], Part), [], cancellation))
+        {
+            var id = RecordId.Read(Part, line);
+            if (seen.Add(id) && !await IsInArticleAsync(id, cancellation))
+                yield return line;
+        }
     }
 
     private async Task<HashSet<string>> ListNeededAsync(IReadOnlyCollection<string> ids, CancellationToken cancellation)

@@ -16,15 +16,16 @@ internal static class RestoreCommand
 {
     private const string PublicationPart = "publication";
     private const string ReceiptsPart = "receipts";
-    private const int RequestsAtOnce = 4;
-    private const int MaxRequestLines = 1_000;
-    private const int MaxRequestBytes = 2 * 1024 * 1024;
     private static readonly TimeSpan VisibleLimit = TimeSpan.FromMinutes(30);
 
     private static readonly Argument<string> Source = new("TARGET") { Description = "Folder or s3://bucket/prefix" };
     private static readonly Option<bool> Resume = new("--continue")
     {
         Description = "Write into a site that has articles: finish a restore, or apply a later backup",
+    };
+    private static readonly Option<bool> OnlyMedia = new("--only-media")
+    {
+        Description = "Bring back a site's lost pictures, recordings and documents, and change nothing else",
     };
     private static readonly Option<string?> Generation = new("--generation")
     {
@@ -42,6 +43,7 @@ internal static class RestoreCommand
         {
             Source,
             Resume,
+            OnlyMedia,
             Generation,
             PublicationFolder,
         }.WithAction(RestoreAsync);
@@ -57,7 +59,7 @@ internal static class RestoreCommand
         var manifest = await folder.Generations.ReadAsync(parsed.GetValue(Generation), cancellation);
         await folder.VerifyAsync([manifest], progress, cancellation);
         var contents = await site.GetAsync<AvailableParts>("/api/backup", cancellation);
-        if (!contents.Empty && !parsed.GetValue(Resume))
+        if (!contents.Empty && !parsed.GetValue(Resume) && !parsed.GetValue(OnlyMedia))
             throw new CommandException(
                 "The site already has articles, so nothing was changed. Restore into a new site without samples, "
                     + "or use --continue if this one was restored from the same site."
@@ -77,6 +79,14 @@ internal static class RestoreCommand
             BackupCommand.ReadLinesAsync(site, ArticleInventory.PartName, cancellation),
             progress.Show
         );
+        if (parsed.GetValue(OnlyMedia))
+        {
+            if (!contents.Empty && !articles.SharesHistory(onSite))
+                throw new CommandException("The backup is from another site, so nothing was changed.");
+            await MediaRestore.RunAsync(site, folder, manifest, cancellation);
+            BackupCommand.WriteSummary(manifest, parsed, "Only the media are restored from this backup", []);
+            return 0;
+        }
         var log = new RestoreLog(site);
         await log.BeginAsync(folder, manifest, articles, onSite, contents, cancellation);
         if (contents.Address is not null)
@@ -97,9 +107,9 @@ internal static class RestoreCommand
             await log.ApplyRemovalsAsync(part.Name, cancellation);
         foreach (var part in parts)
             if (part.Name == BackupFolder.PicturesPart)
-                await RestorePicturesAsync(site, folder, manifest, progress, cancellation);
+                await PartSender.SendPicturesAsync(site, folder, manifest, progress, cancellation);
             else
-                await RestorePartAsync(
+                await PartSender.SendAsync(
                     site,
                     folder,
                     part,
@@ -194,7 +204,7 @@ internal static class RestoreCommand
         try
         {
             var removedBefore = log.RemovedCount;
-            await RestorePartAsync(site, folder, files, [], new ProgressLine(), cancellation);
+            await PartSender.SendAsync(site, folder, files, [], new ProgressLine(), cancellation);
             await log.ApplyRemovalsAsync(PublicationPart, cancellation);
             return (
                 true,
@@ -211,85 +221,6 @@ internal static class RestoreCommand
                     + "Repeat with --continue --publication FOLDER, and deploy that folder."
             );
         }
-    }
-
-    private static async Task RestorePartAsync(
-        SiteClient site,
-        BackupFolder folder,
-        PartManifest part,
-        HashSet<long> skippedLines,
-        ProgressLine progress,
-        CancellationToken cancellation
-    )
-    {
-        var done = 0L;
-        var maxLines = RestoredErasures.IsOfPeople(part.Name) ? RestoredErasures.PeopleAtOnce : MaxRequestLines;
-        await Parallel.ForEachAsync(
-            ChunkAsync(
-                folder.ReadLinesAsync(part, cancellation).Where((_, line) => !skippedLines.Contains(line)),
-                maxLines
-            ),
-            new ParallelOptions { MaxDegreeOfParallelism = RequestsAtOnce, CancellationToken = cancellation },
-            async (chunk, stopping) =>
-            {
-                using var content = new ByteArrayContent(chunk.Content);
-                await site.PostAsync($"/api/backup/{Uri.EscapeDataString(part.Name)}", content, stopping);
-                var count = Interlocked.Add(ref done, chunk.Count);
-                progress.Show(
-                    string.Create(CultureInfo.InvariantCulture, $"{part.Name}: {count:N0} of {part.Count:N0}")
-                );
-            }
-        );
-    }
-
-    private static async IAsyncEnumerable<(byte[] Content, int Count)> ChunkAsync(
-        IAsyncEnumerable<byte[]> lines,
-        int maxLines
-    )
-    {
-        var (content, count) = (new MemoryStream(), 0);
-        await foreach (var line in lines)
-        {
-            if (count == maxLines || (count > 0 && content.Length + line.Length > MaxRequestBytes))
-            {
-                yield return (content.ToArray(), count);
-                (content, count) = (new MemoryStream(), 0);
-            }
-            content.Write(line);
-            content.WriteByte((byte)'\n');
-            count++;
-        }
-        if (count > 0)
-            yield return (content.ToArray(), count);
-    }
-
-    private static async Task RestorePicturesAsync(
-        SiteClient site,
-        BackupFolder folder,
-        BackupManifest manifest,
-        ProgressLine progress,
-        CancellationToken cancellation
-    )
-    {
-        var done = 0;
-        await Parallel.ForEachAsync(
-            folder.ReadPicturesAsync([manifest], null, cancellation).DistinctBy(picture => picture.Medium.Id),
-            new ParallelOptions { MaxDegreeOfParallelism = RequestsAtOnce, CancellationToken = cancellation },
-            async (picture, stopping) =>
-            {
-                using var content = new ByteArrayContent(await folder.ReadPictureAsync(picture, stopping));
-                var facts = JsonSerializer.Serialize(picture.Medium, JsonDefaults.Options);
-                using var response = await site.SendAsync(
-                    HttpMethod.Put,
-                    $"/api/backup/pictures/{picture.Medium.Id}?medium={Uri.EscapeDataString(facts)}",
-                    content,
-                    stopping
-                );
-                progress.Show(
-                    $"pictures: {Interlocked.Increment(ref done).ToString("N0", CultureInfo.InvariantCulture)}"
-                );
-            }
-        );
     }
 
     // The article that was stored last is read last by the services that build pages.

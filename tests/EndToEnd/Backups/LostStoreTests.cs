@@ -114,7 +114,11 @@ public sealed class LostStoreTests
         var deleted = await TestPicture.UploadAsync(site);
         var drafted = await TestPicture.UploadAsync(site);
         var pictures = new[] { drafted.Id, killed.Id }.Select(mediaId => new { mediaId });
-        await origin.SendAsync("POST", "/api/drafts", new { article = new { headline = "Later", pictures } });
+        var draft = await ApiCall.SendAsync(
+            site,
+            "POST /api/drafts",
+            new { article = new { headline = "Later", pictures } }
+        );
         var recording = await ApiCall.UploadRecordingAsync(site);
         await origin.RunAsync(0, backup);
         await origin.SendAsync("PATCH", $"/api/articles/{withdrawn.Story.Id}", new { status = "Withdrawn" });
@@ -124,6 +128,7 @@ public sealed class LostStoreTests
         await origin.SendAsync("POST", $"/api/articles/{erased.Story.Id}/erase");
         await site.AdvanceAsync(NextCheck);
         Assert.DoesNotContain("are missing", await ReadDoctorAsync(site));
+        Assert.DoesNotContain("has lost", await origin.RunAsync(0, backup));
 
         await DestroyAsync(site, "media", "masters.files");
         Assert.Contains("has lost 3 pictures", await origin.RunAsync(0, backup));
@@ -137,7 +142,10 @@ public sealed class LostStoreTests
         TestEnvironment.MarkDamaged(site.Folder);
         await origin.RunAsync(2, backup);
 
-        await origin.RunAsync(0, "restore", folder, "--continue");
+        await origin.SendAsync("PUT", $"/api/drafts/{draft["id"]}/article", new { headline = "Rewritten" });
+        await origin.RunAsync(0, "restore", folder, "--only-media");
+        Assert.Contains("Rewritten", await origin.GetAsync($"/api/drafts/{draft["id"]}"));
+        Assert.Equal(410, await killed.GetStatusAsync());
         Assert.Equal(200, await shown.GetStatusAsync());
         Assert.Equal(200, await ApiCall.GetStatusAsync(site, recording["url"]!));
         await site.AdvanceAsync(NextCheck);
