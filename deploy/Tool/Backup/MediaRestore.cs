@@ -18,9 +18,9 @@ internal static class MediaRestore
         foreach (var part in manifest.Parts.Where(part => RecordParts.Contains(part.Name)))
         {
             var outdated = await RecordId.FindOutdatedAsync(part.Name, folder.ReadLinesAsync(part, cancellation));
-            await PartSender.SendAsync(site, folder, part, outdated, progress, cancellation);
+            await PartRestorer.SendAsync(site, folder, part, outdated, progress, cancellation);
         }
-        await PartSender.SendPicturesAsync(site, folder, manifest, progress, cancellation);
+        await PartRestorer.SendPicturesAsync(site, folder, manifest, progress, cancellation);
         await RestoredErasures.RepeatAsync(site, progress, cancellation);
         progress.Clear();
     }

@@ -107,9 +107,9 @@ internal static class RestoreCommand
             await log.ApplyRemovalsAsync(part.Name, cancellation);
         foreach (var part in parts)
             if (part.Name == BackupFolder.PicturesPart)
-                await PartSender.SendPicturesAsync(site, folder, manifest, progress, cancellation);
+                await PartRestorer.SendPicturesAsync(site, folder, manifest, progress, cancellation);
             else
-                await PartSender.SendAsync(
+                await PartRestorer.SendAsync(
                     site,
                     folder,
                     part,
@@ -204,7 +204,7 @@ internal static class RestoreCommand
         try
         {
             var removedBefore = log.RemovedCount;
-            await PartSender.SendAsync(site, folder, files, [], new ProgressLine(), cancellation);
+            await PartRestorer.SendAsync(site, folder, files, [], new ProgressLine(), cancellation);
             await log.ApplyRemovalsAsync(PublicationPart, cancellation);
             return (
                 true,

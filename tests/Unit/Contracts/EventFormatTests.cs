@@ -504,6 +504,8 @@ public sealed class EventFormatTests
                 typeof(JobStatus),
                 typeof(BackupStatus),
                 typeof(ProcessStatus),
+                // A site record, whose CopyAt is an address.
+                typeof(AddressRecord),
             ])
             .ToList();
         Assert.Equal(

@@ -5,7 +5,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Tool.Backup;
 
 /// <summary>Sends the records and pictures of a backup to a site, in several requests at once.</summary>
-internal static class PartSender
+internal static class PartRestorer
 {
     private const int RequestsAtOnce = 4;
     private const int MaxRequestLines = 1_000;
