@@ -42,6 +42,7 @@ public sealed class BackupScheduleTests
         // Readers must now use HTTPS, which this site does not even offer.
         await site.Server.StopAsync();
         site.Settings["Site__Address"] = $"https://localhost:{LoopbackPorts.Reserve()}";
+        site.Settings["Site__MovedTo"] = site.Settings["Site__Address"];
         site.Settings["Site__Mirrors__0"] = $"https://127.0.0.2:{LoopbackPorts.Reserve()}";
         site.Settings["Site__Mirrors__1"] = $"https://127.0.0.3:{LoopbackPorts.Reserve()}";
         var before = CountLines([site.Server], "Backed up to");
