@@ -51,10 +51,14 @@ public sealed class PreparationTests
     }
 
     [Theory]
-    [InlineData("mp4", "-c:s mov_text")]
-    [InlineData("mp4", "-c:s mov_text -movflags frag_keyframe+empty_moov")]
-    [InlineData("webm", "-c:v libvpx -deadline realtime")]
-    public async Task A_flight_log_leaves_any_container_and_the_subtitles_beside_it_stay(string type, string arguments)
+    [InlineData("mp4", "-c:s mov_text", 3)]
+    [InlineData("mp4", "-c:s mov_text -movflags frag_keyframe+empty_moov", 4)]
+    [InlineData("webm", "-c:v libvpx -deadline realtime", 4)]
+    public async Task A_flight_log_leaves_any_container_and_the_subtitles_beside_it_stay(
+        string type,
+        string arguments,
+        int streams
+    )
     {
         Require();
         var reading = $"<font size=\"28\">GPS (11.5678, {Latitude})</font>";
@@ -65,7 +69,7 @@ public sealed class PreparationTests
 
         Assert.Contains(recording.Id, await store.RunAsync(0, "media", "prepare"));
 
-        Assert.EndsWith(" words", await DescribeAsync(recording));
+        Assert.Equal($"{streams} words", await DescribeAsync(recording));
     }
 
     [Fact]
