@@ -45,13 +45,15 @@ internal static class PartRestorer
         int maxLines
     )
     {
-        var (content, count) = (new MemoryStream(), 0);
+        var content = new MemoryStream();
+        var count = 0;
         await foreach (var line in lines)
         {
             if (count == maxLines || (count > 0 && content.Length + line.Length > MaxRequestBytes))
             {
                 yield return (content.ToArray(), count);
-                (content, count) = (new MemoryStream(), 0);
+                content = new MemoryStream();
+                count = 0;
             }
             content.Write(line);
             content.WriteByte((byte)'\n');

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool.Backup;
@@ -109,7 +108,7 @@ internal sealed class PictureCopier(SiteClient site, BackupFolder folder, Action
         // A draft may still name a picture that was killed.
         if (needed.Count > 0)
             await foreach (var line in BackupCommand.ReadLinesAsync(site, BackupPartNames.KilledPictures, cancellation))
-                needed.Remove((string)JsonNode.Parse(line)!["id"]!);
+                needed.Remove(RecordId.Read(BackupPartNames.KilledPictures, line));
         foreach (var id in ids)
             if (await IsInArticleAsync(id, cancellation))
                 needed.Add(id);
