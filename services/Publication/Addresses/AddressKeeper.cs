@@ -68,7 +68,7 @@ internal sealed partial class AddressKeeper(
     }
 
     public async Task<AddressReport> ConfirmCopyAsync(CancellationToken cancellation) =>
-        Announce(await ChangeAsync(record => record with { CopyAt = site.Value.Address }, cancellation));
+        Announce(await ChangeAsync(record => record with { CopyAddress = site.Value.Address }, cancellation));
 
     public Task RestoreAsync(AddressRecord restored, CancellationToken cancellation) =>
         ChangeAsync(own => AddressRules.Visit(AddressRules.Restore(own, restored), site.Value), cancellation);

@@ -14,7 +14,7 @@ public sealed record AddressRecord(string Address) : ExtensibleRecord
     public string? IdBase { get; init; }
 
     /// <summary>The address at which the data has run as a copy, by an answer or by a setting.</summary>
-    public string? CopyAt { get; init; }
+    public string? CopyAddress { get; init; }
 
     /// <summary>The address from which somebody has answered that the site has moved.</summary>
     public string? MovedFrom { get; init; }

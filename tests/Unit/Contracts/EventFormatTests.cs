@@ -504,8 +504,6 @@ public sealed class EventFormatTests
                 typeof(JobStatus),
                 typeof(BackupStatus),
                 typeof(ProcessStatus),
-                // A site record, whose CopyAt is an address.
-                typeof(AddressRecord),
             ])
             .ToList();
         Assert.Equal(

@@ -16,10 +16,10 @@ public static class AddressRules
         var isAtHome = IsSameSite(record.Address, site.Address);
         if (!isAtHome && IsSameSite(site.MovedTo, site.Address))
             return SiteRole.Original;
-        if (IsSameSite(record.CopyAt, site.Address))
+        if (IsSameSite(record.CopyAddress, site.Address))
             return SiteRole.Copy;
         // What was tried on a copy still waits to be sent, also if the data returns to the real address.
-        return isAtHome && record.CopyAt is null ? SiteRole.Original : SiteRole.Undecided;
+        return isAtHome && record.CopyAddress is null ? SiteRole.Original : SiteRole.Undecided;
     }
 
     /// <summary>The record after a start with these settings; the same object if it has nothing to learn.</summary>
@@ -32,7 +32,7 @@ public static class AddressRules
         if (unknown.Count > 0)
             next = next with { Known = [.. next.Known, .. unknown] };
         if (site.IsCopy)
-            next = next with { CopyAt = address };
+            next = next with { CopyAddress = address };
         if (GetRole(next, site) == SiteRole.Original)
             next = Move(next, site);
         return next == record ? record : next;
@@ -45,7 +45,7 @@ public static class AddressRules
         var first = site
             .FormerAddresses.Append(address)
             .FirstOrDefault(url => !string.IsNullOrWhiteSpace(url) && !IsLocal(url));
-        return record with { Address = address, CopyAt = null, IdBase = record.IdBase ?? first?.TrimEnd('/') };
+        return record with { Address = address, CopyAddress = null, IdBase = record.IdBase ?? first?.TrimEnd('/') };
     }
 
     /// <summary>The record after a restore. An answer also holds for later backups of the same site.</summary>
@@ -55,7 +55,11 @@ public static class AddressRules
             return restored;
         if (own.MovedFrom == restored.Address)
             return own;
-        return restored with { Known = [.. restored.Known.Union(own.Known)], CopyAt = own.CopyAt ?? restored.CopyAt };
+        return restored with
+        {
+            Known = [.. restored.Known.Union(own.Known)],
+            CopyAddress = own.CopyAddress ?? restored.CopyAddress,
+        };
     }
 
     /// <summary>Whether it is the address of a site that was never given one. No reader can have it.</summary>

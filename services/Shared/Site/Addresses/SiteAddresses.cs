@@ -12,7 +12,7 @@ public sealed class SiteAddresses
         var record = AddressRules.Visit(stored, site);
         var address = AddressRules.ToOrigin(site.Address);
         List<string> former = [.. record.Known.Except([address])];
-        var origin = record.Address == address ? record.CopyAt ?? address : record.Address;
+        var origin = record.Address == address ? record.CopyAddress ?? address : record.Address;
         Report = new(AddressRules.GetRole(record, site), address, origin, former);
         IsFromTrial = AddressRules.IsLocal(record.Address);
         // A proxy or a health check may still use a loopback address, and must not be redirected.
