@@ -54,7 +54,7 @@ public sealed class NewsroomSamplesTests
             await page.GetByText("Continue the removal").ClickAndWaitAsync();
 
         await Expect(page.GetByText("The samples were removed.")).ToBeVisibleAsync();
-        await Expect(page.GetByText("Restart Broadsheet. Until then")).ToBeVisibleAsync();
+        await Expect(page.GetByText("Restart Broadsheet. Until then")).ToHaveCountAsync(0);
         await Expect(page.GetByText("still have the sample’s values")).ToContainTextAsync("editions");
         await Expect(page.GetByText("Remove samples…")).ToHaveCountAsync(0);
         await tab.CheckAsync("samples-removed");

@@ -25,7 +25,7 @@ internal sealed class SamplePublication(IConfiguration configuration)
 
     private readonly string folder = Path.GetDirectoryName(PublicationFile.GetPath(configuration))!;
 
-    /// <summary>Whether files were deleted that this process has read at its start.</summary>
+    /// <summary>Whether files were deleted that other processes have read at their start.</summary>
     public bool NeedsRestart { get; private set; }
 
     /// <summary>The files that would go and those that would stay.</summary>
@@ -66,7 +66,9 @@ internal sealed class SamplePublication(IConfiguration configuration)
                 // A start with samples fills an empty folder again.
                 Directory.CreateDirectory(GetPath("pages"));
                 File.Delete(GetPath(name));
-                NeedsRestart = true;
+                if (name == PublicationFile.FileName)
+                    PublicationFile.Forget(configuration);
+                NeedsRestart = configuration.GetConnectionString("RabbitMQ") is { Length: > 0 };
             }
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)

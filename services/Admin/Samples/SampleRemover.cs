@@ -20,6 +20,7 @@ internal sealed class SampleRemover(
     ErasureCleanup cleanup,
     KillReportReader receipts,
     SamplePublication publication,
+    SiteRecordUpdater replica,
     IBus bus,
     IConfiguration configuration,
     TimeProvider time
@@ -88,9 +89,9 @@ internal sealed class SampleRemover(
         // The files go last: until then the newsroom offers the removal.
         if (await WaitForProcessesAsync(tombstones, started, cancellation) is { Count: > 0 } late)
             return report with { WaitingFor = late };
-        return publication
-            .Remove()
-            .Then<SampleReport>(files => files with { Articles = report.Articles, Edited = report.Edited });
+        var removed = publication.Remove();
+        await replica.RefreshSettingsAsync();
+        return removed.Then<SampleReport>(files => files with { Articles = report.Articles, Edited = report.Edited });
     }
 
     // The samples in Storage, erased ones included. One with unpublished edits counts as edited.

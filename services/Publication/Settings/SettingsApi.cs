@@ -20,7 +20,7 @@ internal static class SettingsApi
         builder.Services.AddDocuments(ServiceOptions.IngestionName, EarlierSettings.Schema);
         builder.Services.AddDocuments(ServiceOptions.IngestionName, UploadedLogo.Schema);
         builder.Services.AddSingleton(services => new SettingsRules(
-            SiteSettings.FromOptions(builder.Configuration.GetSection("Site").Get<SiteOptions>() ?? new()),
+            () => SiteSettings.FromOptions(builder.Configuration.GetSection("Site").Get<SiteOptions>() ?? new()),
             services.GetRequiredService<FixedSettings>(),
             !string.IsNullOrWhiteSpace(builder.Configuration["Site:NewsroomAddress"])
         ));

@@ -7,10 +7,14 @@ using Broadsheet.Site;
 namespace Broadsheet.Publication.Settings;
 
 /// <summary>Decides changes of settings, as pure functions of the configuration.</summary>
-/// <param name="configured">The values that apply where editors have set none.</param>
+/// <param name="configured">Reads the values that apply where editors have set none.</param>
 /// <param name="fixedSettings">The settings that editors cannot change.</param>
 /// <param name="hasNewsroomHost">Whether the newsroom has a host name of its own.</param>
-internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixedSettings, bool hasNewsroomHost = false)
+internal sealed class SettingsRules(
+    Func<SiteSettings> configured,
+    FixedSettings fixedSettings,
+    bool hasNewsroomHost = false
+)
 {
     private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
     {
@@ -24,7 +28,7 @@ internal sealed class SettingsRules(SiteSettings configured, FixedSettings fixed
     /// <summary>The values that apply with these stored ones.</summary>
     public SiteSettings GetEffective(SiteSettings stored)
     {
-        var effective = ToJson(configured);
+        var effective = ToJson(configured());
         foreach (var (field, value) in ToJson(fixedSettings.RemoveFrom(stored)))
             effective[field] = value!.DeepClone();
         return effective.Deserialize<SiteSettings>(JsonDefaults.Options)!;

@@ -50,10 +50,14 @@ public static class PublicationFile
         var settings = File.Exists(path)
             ? ReadSettings(path)
             : new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
-        var folder = Path.GetDirectoryName(path)!;
-        settings.TryAdd(SectionPrefix + nameof(SiteOptions.Pages), Path.Combine(folder, PageFolder));
-        settings.TryAdd(SectionPrefix + nameof(SiteOptions.RootFiles), Path.Combine(folder, RootFolder));
-        configuration.Sources.Insert(0, new SettingsFile(FileName, SectionPrefix, settings));
+        configuration.Sources.Insert(0, new SettingsFile(FileName, SectionPrefix, AddFolders(settings, path)));
+    }
+
+    /// <summary>Takes the values of a file that has been deleted out of the configuration.</summary>
+    public static void Forget(IConfiguration configuration)
+    {
+        foreach (var file in ((IConfigurationRoot)configuration).Providers.OfType<SettingsFile>())
+            file.Replace(AddFolders(new(StringComparer.OrdinalIgnoreCase), GetPath(configuration)));
     }
 
     /// <summary>
@@ -109,6 +113,14 @@ public static class PublicationFile
         foreach (var (name, value) in settings.ToList())
             if (NamesFile(name) && value is { Length: > 0 })
                 settings[name] = Path.Combine(folder, value);
+        return settings;
+    }
+
+    private static Dictionary<string, string?> AddFolders(Dictionary<string, string?> settings, string path)
+    {
+        var folder = Path.GetDirectoryName(path)!;
+        settings.TryAdd(SectionPrefix + nameof(SiteOptions.Pages), Path.Combine(folder, PageFolder));
+        settings.TryAdd(SectionPrefix + nameof(SiteOptions.RootFiles), Path.Combine(folder, RootFolder));
         return settings;
     }
 

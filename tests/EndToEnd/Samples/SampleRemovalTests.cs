@@ -161,7 +161,7 @@ public sealed class SampleRemovalTests
         var first = await site.RunAsync("samples", "remove");
         Assert.Contains($"Removed {samples.Count - 2} sample articles", first);
         Assert.Contains("Kept 2 sample articles that somebody has edited", first);
-        Assert.Equal(site is OneProcessSite, first.Contains("Restart the site", StringComparison.Ordinal));
+        Assert.DoesNotContain("Restart the site", first);
         foreach (var kept in new[] { edited, drafted })
         {
             Assert.Contains((string)kept["id"]!, first);
@@ -170,6 +170,11 @@ public sealed class SampleRemovalTests
         }
         Assert.Contains("Removed 2 sample articles", await site.RunAsync("samples", "remove", "--include-edited"));
         await AssertNoTraceAsync();
+        foreach (var path in Pages.Except(["/most-read"]))
+            await site.ExpectAsync($"{path} without the sample publication", async () =>
+                (await control.ReadWordsAsync(path)).SequenceEqual(await site.ReadWordsAsync(path))
+            );
+        Assert.DoesNotContain("Oster", await site.Operator.GetStringAsync("/api/site/settings"));
 
         // Copies and records from before the removal arrive again, then everything is read anew.
         var acceptance = new

@@ -35,7 +35,7 @@ public sealed class SamplePublicationTests : IDisposable
 
         Assert.Equal(["publication.json", Photo, "pages/contact.md"], report.Files);
         Assert.Equal(["pages/about.md"], report.KeptFiles);
-        Assert.True(report.NeedsRestart);
+        Assert.False(report.NeedsRestart);
         Assert.Equal(["about.md", "jobs.md"], ListFiles());
     }
 

@@ -40,6 +40,13 @@ public sealed partial class SiteRecordUpdater(
     /// <summary>Applies records to memory alone.</summary>
     public Task ShowAsync(IReadOnlyList<SiteRecord> changed) => TellAsync(records.Apply(changed));
 
+    /// <summary>Makes this process follow a change of the configuration that lies beneath the settings.</summary>
+    public Task RefreshSettingsAsync()
+    {
+        records.Touch(SiteRecordKinds.Settings);
+        return TellAsync([new() { Kind = SiteRecordKinds.Settings, Key = "" }]);
+    }
+
     /// <summary>Reads the copy into memory, unless that has been done. Listeners are told later.</summary>
     internal async Task LoadAsync(CancellationToken cancellation)
     {

@@ -62,6 +62,17 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
         }
     }
 
+    /// <summary>Counts a kind as changed, so that all that is derived from it is built again.</summary>
+    internal void Touch(string kind)
+    {
+        lock (gate)
+        {
+            var entries = kinds.GetValueOrDefault(kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
+            kinds[kind] = new(entries, revision + 1);
+            Volatile.Write(ref revision, revision + 1);
+        }
+    }
+
     /// <summary>Takes the records that are newer than the known ones, and returns them.</summary>
     public IReadOnlyList<SiteRecord> Apply(IEnumerable<SiteRecord> records)
     {

@@ -16,6 +16,13 @@ public sealed class SettingsFile(string fileName, string section, IDictionary<st
     /// <summary>Prefix of the settings, with its colon.</summary>
     public string Section => section;
 
+    /// <summary>Takes other values from now on.</summary>
+    public void Replace(IDictionary<string, string?> values)
+    {
+        settings = values;
+        Load();
+    }
+
     /// <inheritdoc />
     public override void Load() => Data = settings;
 
