@@ -73,16 +73,22 @@ public sealed class OwnerJourneyTests : IDisposable
         await FillAsync(("name", "Kultur"));
         await PressAsync("Create");
 
-        foreach (var title in new[] { "Impressum", "Datenschutz" })
+        foreach (var title in new[] { "Imprint", "Privacy notice" })
         {
-            await FollowAsync("Pages");
-            await PublishAsync("New page", title);
+            await OpenSettingAsync("Legal pages");
+            await CheckAsync("legal");
+            await PressAsync($"Write the page “{title}”");
+            var draft = page.Url;
+            await page.GotoAsync("/newsroom");
+            await page.Locator(".notice").GetByText("Legal pages", new() { Exact = true }).ClickAndWaitAsync();
+            await PressAsync($"Write the page “{title}”");
+            Assert.Equal(draft, page.Url);
+            await page.Locator(".text-page p").Last.ClickAsync();
+            await PublishAsync("Am Hafen 1.");
         }
-        await PublishAsync("New article", "Die Fähre fährt wieder");
-        await OpenSettingAsync("Legal pages");
-        await page.Locator("[name=imprint]").SelectOptionAsync("impressum");
-        await page.Locator("[name=privacy]").SelectOptionAsync("datenschutz");
-        await PressAsync("Save");
+        await Expect(page.GetByText("A legal page that")).ToHaveCountAsync(0);
+        await PressAsync("New article");
+        await PublishAsync("Die Fähre fährt wieder\n\nAm Hafen 1.");
     }
 
     private async Task ConnectAndOfferAsync()
@@ -151,11 +157,10 @@ public sealed class OwnerJourneyTests : IDisposable
         Assert.EndsWith("Bestätigung Ihrer Kündigung", relay.ListTo(Email)[^1].Subject);
     }
 
-    private async Task PublishAsync(string button, string title)
+    private async Task PublishAsync(string text)
     {
-        await PressAsync(button);
         await Expect(page.Locator(".text-page")).ToBeFocusedAsync();
-        await page.Keyboard.TypeAsync($"{title}\n\nAm Hafen 1.");
+        await page.Keyboard.TypeAsync(text);
         await OpenDraft.WaitUntilSavedAsync(page);
         await PressAsync("Publish");
         await PressAsync("Publish now");

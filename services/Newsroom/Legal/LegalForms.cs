@@ -2,6 +2,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Legal;
@@ -13,6 +14,8 @@ namespace Broadsheet.Newsroom.Legal;
 internal sealed class LegalForms(
     IngestionClient api,
     IOptions<SiteOptions> site,
+    DraftWorkflow workflow,
+    PageDrafts drafts,
     AuditLog audit,
     Actor actor,
     UiText text
@@ -52,10 +55,45 @@ internal sealed class LegalForms(
         if (problem is not null)
             return await RenderAsync(settings, form, problem, isSaved: false);
         await audit.RecordAsync(actor, "legal.saved", url: Url);
-        return Results.Redirect(Url + "?saved");
+        return FindNewTitle(form) is { } title ? await OpenDraftAsync(title) : Results.Redirect(Url + "?saved");
     }
 
-    private static LegalDetails ReadDetails(IFormCollection form, string prefix)
+    private string? FindNewTitle(IFormCollection form)
+    {
+        var key = form["write"].ToString() switch
+        {
+            "imprint" => "legalImprint",
+            "privacy" => "legalPrivacy",
+            "terms" => "legalTerms",
+            _ => null,
+        };
+        return key is null ? null : ReaderText.GetDefaults(site.Value.Language)[key];
+    }
+
+    // The settings name the page already, so nobody has to come back after publishing it.
+    private async Task<IResult> OpenDraftAsync(string title)
+    {
+        var slug = Slug.Create(title);
+        var pending = await drafts.ListPendingAsync(CancellationToken.None);
+        if (pending.FirstOrDefault(one => (string?)DraftArticle.Parse(one.Article)["slug"] == slug) is { } begun)
+            return Results.Redirect(begun.GetUrl());
+
+        var draft = await drafts.OpenAsync(slug, CancellationToken.None);
+        if (draft.Problem?.Status == StatusCodes.Status404NotFound)
+            draft = await workflow.CreateAsync(
+                new()
+                {
+                    ["language"] = site.Value.Language,
+                    ["headline"] = title,
+                    ["slug"] = slug,
+                },
+                CancellationToken.None,
+                isPage: true
+            );
+        return draft.Ok ? Results.Redirect(draft.Value.GetUrl()) : PageResults.Error(draft.Problem);
+    }
+
+    private LegalDetails ReadDetails(IFormCollection form, string prefix)
     {
         return new()
         {
@@ -67,6 +105,8 @@ internal sealed class LegalForms(
 
         string? ReadField(string name)
         {
+            if (form["write"] == prefix + name && FindNewTitle(form) is { } title)
+                return Slug.Create(title);
             var value = form[prefix + name].ToString().Trim();
             return value == "" ? null : value;
         }

@@ -22,6 +22,16 @@ public sealed record LegalPages(LegalLink? Imprint, LegalLink? Privacy, LegalLin
             FindLink(records, textKey, target) ?? FindLink(records, textKey, fallback);
     }
 
+    /// <summary>Whether a page that was chosen for any edition is unpublished or deleted.</summary>
+    public static bool IsAnyMissing(SiteRecords records)
+    {
+        var settings = LegalSettings.Record.Read(records);
+        return settings
+            .Editions.Values.Append(settings.Main)
+            .SelectMany(details => new[] { details.Imprint, details.Privacy, details.Terms })
+            .Any(target => target is not null && FindLink(records, "", target) is null);
+    }
+
     public IEnumerable<LegalLink> ListLinks() => new[] { Imprint, Privacy, Terms }.OfType<LegalLink>();
 
     private static LegalLink? FindLink(SiteRecords records, string textKey, string? target)
