@@ -52,6 +52,7 @@ internal static class NewsroomMap
         new(NavigationPlace.Subpage, "readers", "/newsroom/newsletters/readers", Permissions.Administer)
         {
             Title = "readers.title",
+            Labels = ["nav.subscribers"],
             IsOffered = ReachesReaders,
         },
         new(NavigationPlace.Subpage, "readerImport", "/newsroom/newsletters/readers/import", Permissions.Administer)
