@@ -132,4 +132,15 @@ public sealed class ReadingQueueTests
         await ReadDocumentAsync("later", TimeSpan.Zero).WaitAsync(Patience);
         Assert.Equal(["next", "later"], readHosts);
     }
+
+    [Fact]
+    public async Task A_host_is_read_after_the_clock_was_set_back()
+    {
+        await ReadDocumentAsync("gazette", TimeSpan.FromMilliseconds(5));
+        time.AdjustTime(time.GetUtcNow().AddDays(-30));
+
+        await ReadDocumentAsync("gazette", TimeSpan.FromMilliseconds(5)).WaitAsync(Patience);
+
+        Assert.Equal(["gazette", "gazette"], readHosts);
+    }
 }
