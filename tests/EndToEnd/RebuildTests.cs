@@ -46,12 +46,12 @@ public sealed class RebuildTests
 
     private static IMongoCollection<BsonDocument>? FindCollection(OneProcessSite site) =>
         site.Settings.TryGetValue("ConnectionStrings__MongoDB", out var connection)
-            ? SharedServers.OpenDatabase(connection, "rendering").GetCollection<BsonDocument>("articles6")
+            ? SharedServers.OpenDatabase(connection, "rendering").GetCollection<BsonDocument>("articles7")
             : null;
 
     private static object? Execute(OneProcessSite site, string statement, string id, string json)
     {
-        using var file = new SqliteConnection($"Data Source={Path.Combine(site.Data, "rendering6.db")};Pooling=false");
+        using var file = new SqliteConnection($"Data Source={Path.Combine(site.Data, "rendering7.db")};Pooling=false");
         file.Open();
         using var command = file.CreateCommand();
         command.CommandText = statement;

@@ -113,7 +113,7 @@ public sealed class StartupFailureTests
         await site.WaitForPathAsync(id);
         await site.Server.StopAsync();
         var store = Path.Combine(site.Data, "storage.db");
-        var model = Path.Combine(site.Data, "rendering6.db");
+        var model = Path.Combine(site.Data, "rendering7.db");
         var whole = await File.ReadAllBytesAsync(store);
 
         foreach (var (content, sentence) in new[] { (new byte[whole.Length], "is damaged"), ([], "is empty") })
@@ -129,8 +129,8 @@ public sealed class StartupFailureTests
         await site.ExpectAsync("the page from the new read model", async () =>
             await site.GetArticlePageAsync(id) is not null
         );
-        Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering6.db.damaged-*"));
-        Assert.Contains("rendering6.db is damaged", site.Server.Output);
+        Assert.NotEmpty(Directory.GetFiles(site.Data, "rendering7.db.damaged-*"));
+        Assert.Contains("rendering7.db is damaged", site.Server.Output);
     }
 
     private static Task<string> StartAndReadErrorAsync(

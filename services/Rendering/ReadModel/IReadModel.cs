@@ -12,7 +12,7 @@ internal interface IReadModel
     /// Suffix of the file, the collections and the queues. Raise it whenever the stored shape or the names of lists
     /// change. The new ones are filled from Storage; the old ones can be deleted.
     /// </summary>
-    const string Shape = "6";
+    const string Shape = "7";
 
     /// <summary>
     /// Raised when all data was lost and must be read from Storage again. Handlers must return at once.
@@ -73,6 +73,15 @@ internal interface IReadModel
         string address,
         int take,
         Func<IReadOnlyList<Section>, IReadOnlyList<(string List, int Take)>> choose,
+        CancellationToken cancellation
+    );
+
+    /// <summary>The articles of a list on one side of an article, the nearest first, without their bodies.</summary>
+    Task<IReadOnlyList<Article>> ListAdjacentAsync(
+        string list,
+        Article article,
+        bool isNewer,
+        int take,
         CancellationToken cancellation
     );
 

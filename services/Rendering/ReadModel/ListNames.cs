@@ -19,6 +19,7 @@ internal static class ListNames
     public const string TopicPrefix = "topic:";
     public const string AuthorPrefix = "author:";
 
+    private const string KindPrefix = "kind:";
     private const string SlugPrefix = "slug:";
     private const string CorrectionsPrefix = "corrections:";
     private const string FormerUrlPrefix = "former:";
@@ -65,6 +66,7 @@ internal static class ListNames
             lists.AddRange([TvVideo.List, TvVideo.List + Edition(edition)]);
         if (article.Audio.Count > 0)
             lists.AddRange([PodcastFeed.List, PodcastFeed.List + Edition(edition)]);
+        lists.AddRange(StoryKinds.List(article).Select(kind => Kind(edition, kind)));
         return [All, .. lists.Distinct()];
     }
 
@@ -122,6 +124,9 @@ internal static class ListNames
     /// <summary>Articles, withdrawn or not, that had the URL with this key: see <see cref="FormerUrl"/>.</summary>
     public static string ForFormerUrl(string key) => FormerUrlPrefix + key;
 
+    /// <summary>Articles of an edition that are of one of the <see cref="StoryKinds"/>.</summary>
+    public static string Kind(string edition, string kind) => BuildName(KindPrefix, edition, kind);
+
     /// <summary>Pinned articles of an edition.</summary>
     public static string Pins(string edition) => "pins:" + edition;
 
@@ -140,6 +145,9 @@ internal static class ListNames
     /// <summary>Whether a home page may show articles of the list.</summary>
     public static bool IsOnHome(string list) =>
         IsSection(list)
+        || list.StartsWith(TopicPrefix, StringComparison.Ordinal)
+        || list.StartsWith(AuthorPrefix, StringComparison.Ordinal)
+        || list.StartsWith(KindPrefix, StringComparison.Ordinal)
         || list.StartsWith("edition:", StringComparison.Ordinal)
         || list.StartsWith("breaking:", StringComparison.Ordinal)
         || list.StartsWith("pins:", StringComparison.Ordinal);

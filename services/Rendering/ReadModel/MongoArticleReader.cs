@@ -13,6 +13,7 @@ internal sealed class MongoArticleReader : IDisposable
 {
     // Constant documents, because the driver compiles an expression again for each query.
     private static readonly BsonDocument NewestFirst = new() { ["firstPublished"] = -1, ["_id"] = 1 };
+    private static readonly BsonDocument OldestFirst = new() { ["firstPublished"] = 1, ["_id"] = -1 };
     private static readonly BsonDocument LatestNoteFirst = new() { ["notedAt"] = -1, ["_id"] = 1 };
     private static readonly BsonDocument HasNote = new("notedAt", new BsonDocument("$gte", DateTime.MinValue));
     private static readonly BsonDocument VersionOnly = new("version", 1);
@@ -109,6 +110,32 @@ internal sealed class MongoArticleReader : IDisposable
             (await page.Project<BsonDocument>(VersionOnly).ToListAsync(cancellation)).ConvertAll(VersionOf),
             cancellation
         );
+    }
+
+    /// <inheritdoc cref="IReadModel.ListAdjacentAsync"/>
+    public async Task<IReadOnlyList<Article>> ListAdjacentAsync(
+        string list,
+        Article article,
+        bool isNewer,
+        int take,
+        CancellationToken cancellation
+    )
+    {
+        var time = new BsonDateTime(article.FirstPublished.ToUnixTimeMilliseconds());
+        var otherSide = new BsonDocument
+        {
+            ["firstPublished"] = time,
+            ["_id"] = new BsonDocument(isNewer ? "$gte" : "$lte", article.Id),
+        };
+        var filter = new BsonDocument
+        {
+            ["lists"] = list,
+            ["firstPublished"] = new BsonDocument(isNewer ? "$gte" : "$lte", time),
+            ["$nor"] = new BsonArray { otherSide },
+        };
+        var nearest = articles.Find(filter).Sort(isNewer ? OldestFirst : NewestFirst).Limit(take);
+        var rows = await nearest.Project<BsonDocument>(VersionOnly).ToListAsync(cancellation);
+        return await ReadSummariesAsync(rows.ConvertAll(VersionOf), cancellation);
     }
 
     private IFindFluent<ArticleRow, ArticleRow> FindNewest(

@@ -153,6 +153,14 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
         return await articles.ListCorrectedAsync(list, until, rest, take, cancellation);
     }
 
+    public Task<IReadOnlyList<Article>> ListAdjacentAsync(
+        string list,
+        Article article,
+        bool isNewer,
+        int take,
+        CancellationToken cancellation
+    ) => articles.ListAdjacentAsync(list, article, isNewer, take, cancellation);
+
     public async Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
         (await dayCounts.ReadAsync(list, cancellation)).Sum(day => day.Count);
 

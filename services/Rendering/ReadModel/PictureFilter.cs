@@ -54,6 +54,14 @@ internal sealed class PictureFilter(
         CancellationToken cancellation
     ) => Apply(await stored.ListCorrectedAsync(list, skip, take, cancellation));
 
+    public async Task<IReadOnlyList<Article>> ListAdjacentAsync(
+        string list,
+        Article article,
+        bool isNewer,
+        int take,
+        CancellationToken cancellation
+    ) => Apply(await stored.ListAdjacentAsync(list, article, isNewer, take, cancellation));
+
     public async Task<HomeContent> GetHomeContentAsync(
         string address,
         int take,

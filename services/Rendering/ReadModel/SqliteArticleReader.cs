@@ -53,6 +53,29 @@ internal static class SqliteArticleReader
     ) =>
         List(connection, list, skip, take, "articles.id, articles.version", row => (row.GetString(0), row.GetInt32(1)));
 
+    /// <inheritdoc cref="IReadModel.ListAdjacentAsync"/>
+    public static IReadOnlyList<(string Id, int Version)> ListAdjacent(
+        SqliteConnection connection,
+        string list,
+        Article article,
+        bool isNewer,
+        int take
+    )
+    {
+        var side = isNewer
+            ? "first_published >= $time AND (first_published > $time OR id < $id) ORDER BY first_published, id DESC"
+            : "first_published <= $time AND (first_published < $time OR id > $id) ORDER BY first_published DESC, id";
+        var ids = connection.Query(
+            row => row.GetString(0),
+            $"SELECT id FROM listed WHERE list = $list AND {side} LIMIT $take",
+            ("$list", list),
+            ("$time", article.FirstPublished.ToUnixTimeMilliseconds()),
+            ("$id", article.Id),
+            ("$take", take)
+        );
+        return FindVersions(connection, ids);
+    }
+
     /// <summary>The summary of the newest article of a list.</summary>
     public static Article? FindNewest(SqliteConnection connection, string list) =>
         List(connection, list, 0, 1, "articles.summary", row => row.GetDocument<Article>(0)).SingleOrDefault();

@@ -101,6 +101,17 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
         CancellationToken cancellation
     ) => Task.FromResult(file.Read(connection => SqliteArticleReader.ListCorrected(connection, list, skip, take)));
 
+    public async Task<IReadOnlyList<Article>> ListAdjacentAsync(
+        string list,
+        Article article,
+        bool isNewer,
+        int take,
+        CancellationToken cancellation
+    ) =>
+        await ReadSummariesAsync(
+            file.Read(connection => SqliteArticleReader.ListAdjacent(connection, list, article, isNewer, take))
+        );
+
     public async Task<HomeContent> GetHomeContentAsync(
         string address,
         int take,

@@ -46,6 +46,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
             IsCardChanged =
                 isHeadlineChanged
                 || before.Standfirst != article.Standfirst
+                || !before.Topics.SequenceEqual(article.Topics)
                 || !before.Bylines.SequenceEqual(article.Bylines)
                 || PictureView.FindFirst(before) != PictureView.FindFirst(article)
                 || !before.Pictures.SequenceEqual(article.Pictures),

@@ -15,8 +15,8 @@ public sealed class ShardingTests : IAsyncDisposable
     private static readonly string[] ShardKeys =
     [
         "ingestion.receipts _id",
-        "rendering.articles6 _id",
-        "rendering.livePosts6 _id",
+        "rendering.articles7 _id",
+        "rendering.livePosts7 _id",
         "storage.articles _id",
         "storage.claims _id",
         "storage.livePosts _id",

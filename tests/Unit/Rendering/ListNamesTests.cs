@@ -12,7 +12,7 @@ public sealed class ListNamesTests
     {
         var article = ArticleSamples.Plain() with { Topics = ["C++", "C#", "R&D", "Straße", "İzmir", "L'été", "東京"] };
         Assert.Equal(
-            "6 edition:first news news/politics topic:c-plus-plus slug:topic:c topic:c-sharp topic:r-d topic:strasse "
+            "7 edition:first news news/politics topic:c-plus-plus slug:topic:c topic:c-sharp topic:r-d topic:strasse "
                 + "topic:izmir topic:lété slug:topic:lete topic:東京 author:mara-velde",
             IReadModel.Shape + string.Join(' ', ListNames.ForArticle(article with { SectionPath = "news/politics" }))
         );
