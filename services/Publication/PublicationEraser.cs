@@ -28,10 +28,15 @@ internal sealed class PublicationEraser(
         CancellationToken cancellation
     )
     {
-        var slots = (await fronts.ListAsync(cancellation)).SelectMany(front => front.ListSlots());
+        var all = await fronts.ListAsync(cancellation);
+        var chosen = all.SelectMany(front => front.ListBlocks()).SelectMany(block => block.ArticleIds);
+        var slots = all.SelectMany(front => front.ListSlots());
         var records = await rows.ListAsync(new(SiteRecordRow.ByKind.In(KindsWithLinks)), cancellation);
         var linked = records.SelectMany(row => ArticleMentions.ListIds(row.Value));
-        return linked.Concat(slots.Select(slot => slot.ArticleId).OfType<string>()).Intersect(articleIds);
+        return linked
+            .Concat(chosen)
+            .Concat(slots.Select(slot => slot.ArticleId).OfType<string>())
+            .Intersect(articleIds);
     }
 
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation) =>

@@ -68,7 +68,7 @@ internal sealed class FrontActions(
         async Task<Result<FrontReport>> SetDraftAsync(Result<List<FrontSlot>> slots) =>
             !slots.Ok ? slots.Problem
             : slots.Value.Count > Front.MaxSlots ? new Problem(text["fronts.error.full", Front.MaxSlots])
-            : await api.Fronts.SetDraftAsync(id, slots.Value, form.Version);
+            : await api.Fronts.SetDraftAsync(id, slots.Value, front.Blocks, form.Version);
     }
 
     // The pin belongs to the article, so it is no part of the draft and ends at once.

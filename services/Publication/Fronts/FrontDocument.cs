@@ -29,6 +29,12 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
     /// <summary>The drafts before the last changes, the latest last.</summary>
     public IReadOnlyList<IReadOnlyList<FrontSlot>> EarlierDrafts { get; init; } = [];
 
+    /// <summary>The blocks of the draft.</summary>
+    public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
+
+    /// <summary>The blocks of the last <see cref="EarlierDrafts"/>. Those of earlier releases have no entry.</summary>
+    public IReadOnlyList<IReadOnlyList<FrontBlock>> EarlierBlocks { get; init; } = [];
+
     /// <summary>Past and scheduled launches, in the order of their times.</summary>
     public IReadOnlyList<FrontLaunch> Launches { get; init; } = [];
 
@@ -42,18 +48,31 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
     public IEnumerable<FrontSlot> ListSlots() =>
         EarlierDrafts.Append(Draft).Concat(Launches.Select(launch => launch.Slots)).SelectMany(slots => slots);
 
-    /// <summary>The site record; null if readers get an automatic page, now and later.</summary>
-    public Front? ToRecord(DateTimeOffset now) =>
-        (FindLive(now)?.Slots ?? [], ListPlanned(now)) is var (slots, planned) && slots.Count + planned.Count > 0
-            ? new(slots, [.. planned.Select(launch => new PlannedFront(launch.At, launch.Slots))])
-            : null;
+    /// <summary>The blocks of all drafts and launches.</summary>
+    public IEnumerable<FrontBlock> ListBlocks() =>
+        EarlierBlocks.Append(Blocks).Concat(Launches.Select(launch => launch.Blocks)).SelectMany(blocks => blocks);
 
-    public FrontDocument SetDraft(IReadOnlyList<FrontSlot> slots) =>
-        slots.SequenceEqual(Draft)
+    /// <summary>Whether the draft equals a launch, or with null the automatic page.</summary>
+    public bool IsDraftEqual(FrontLaunch? launch) =>
+        Draft.SequenceEqual(launch?.Slots ?? []) && Blocks.SequenceEqual(launch?.Blocks ?? []);
+
+    /// <summary>The site record; null if readers get an automatic page, now and later.</summary>
+    public Front? ToRecord(DateTimeOffset now)
+    {
+        var live = FindLive(now);
+        var planned = ListPlanned(now).Select(one => new PlannedFront(one.At, one.Slots) { Blocks = one.Blocks });
+        var record = new Front(live?.Slots ?? [], [.. planned]) { Blocks = live?.Blocks ?? [] };
+        return record is { Slots: [], Blocks: [], Planned: [] } ? null : record;
+    }
+
+    public FrontDocument SetDraft(IReadOnlyList<FrontSlot> slots, IReadOnlyList<FrontBlock> blocks) =>
+        slots.SequenceEqual(Draft) && blocks.SequenceEqual(Blocks)
             ? this
             : this with
             {
                 Draft = slots,
+                Blocks = blocks,
+                EarlierBlocks = [.. EarlierBlocks.Append(Blocks).TakeLast(MaxEarlierDrafts)],
                 EarlierDrafts = [.. EarlierDrafts.Append(Draft).TakeLast(MaxEarlierDrafts)],
             };
 
@@ -62,6 +81,8 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
             ? this with
             {
                 Draft = last,
+                Blocks = EarlierBlocks is [.., var blocks] ? blocks : [],
+                EarlierBlocks = [.. EarlierBlocks.SkipLast(1)],
                 EarlierDrafts = [.. EarlierDrafts.SkipLast(1)],
             }
             : new Problem("The draft has no change left to undo.", StatusCodes.Status409Conflict);
@@ -90,7 +111,7 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
             [
                 .. Launches
                     .Intersect(history.Append(live).OfType<FrontLaunch>().Concat(planned))
-                    .Append(new(Version, at ?? now, by, Draft))
+                    .Append(new(Version, at ?? now, by, Draft) { Blocks = Blocks })
                     .OrderBy(launch => launch.At),
             ],
         };
@@ -129,6 +150,21 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
             };
 
         IReadOnlyList<FrontSlot> Apply(IReadOnlyList<FrontSlot> slots) => [.. slots.Select(change).OfType<FrontSlot>()];
+    }
+
+    /// <summary>The same for blocks.</summary>
+    public FrontDocument RewriteBlocks(Func<FrontBlock, FrontBlock?> change)
+    {
+        if (ListBlocks().All(block => change(block) == block))
+            return this;
+        return this with
+        {
+            Blocks = Apply(Blocks),
+            EarlierBlocks = [.. EarlierBlocks.Select(Apply)],
+            Launches = [.. Launches.Select(launch => launch with { Blocks = Apply(launch.Blocks) })],
+        };
+
+        IReadOnlyList<FrontBlock> Apply(IReadOnlyList<FrontBlock> all) => [.. all.Select(change).OfType<FrontBlock>()];
     }
 
     private Problem Refuse(int number, string reason) =>

@@ -32,11 +32,8 @@ internal sealed class FrontReporter(FrontStore store, RenderingServiceClient ren
             var (live, planned) = (front.FindLive(now), front.ListPlanned(now));
             return page with
             {
-                LaunchedAt = live?.Slots.Count > 0 ? live.At : null,
-                HasDraft = !planned
-                    .Select(launch => launch.Slots)
-                    .Append(live?.Slots ?? [])
-                    .Any(front.Draft.SequenceEqual),
+                LaunchedAt = live is not (null or { Slots: [], Blocks: [] }) ? live.At : null,
+                HasDraft = !planned.Append(live).Any(front.IsDraftEqual),
                 Planned = [.. planned.Select(launch => launch.At)],
             };
         }
@@ -46,7 +43,10 @@ internal sealed class FrontReporter(FrontStore store, RenderingServiceClient ren
     public async Task<Result<FrontReport>> DescribeAsync(FrontDocument front, CancellationToken cancellation)
     {
         var now = time.Now();
-        var preview = await PreviewAsync(new(front.Id, front.Draft, now, NeedsPage: false), cancellation);
+        var preview = await PreviewAsync(
+            new(front.Id, front.Draft, now, NeedsPage: false) { Blocks = front.Blocks },
+            cancellation
+        );
         if (!preview.Ok && front.Version == 1)
             return preview.Problem;
         var (live, planned) = (front.FindLive(now), front.ListPlanned(now));
@@ -58,12 +58,15 @@ internal sealed class FrontReporter(FrontStore store, RenderingServiceClient ren
             Version = front.Version,
             ChangedBy = front.ChangedBy,
             Draft = front.Draft,
-            IsDraftLive = front.Draft.SequenceEqual(live?.Slots ?? []),
+            IsDraftLive = front.IsDraftEqual(live),
             CanUndoDraft = front.EarlierDrafts.Count > 0,
             Live = live,
             Planned = planned,
             History = [.. front.Launches.Except(planned).Where(launch => launch != live).Reverse()],
             Places = preview.Value?.Places,
+            Blocks = front.Blocks,
+            ShownBlocks = preview.Value?.ShownBlocks,
+            Layouts = preview.Value?.Layouts,
         };
     }
 

@@ -10,6 +10,7 @@ namespace Broadsheet.Publication.Fronts;
 internal sealed class FrontRequests(
     FrontStore store,
     FrontSlotChecker checker,
+    FrontBlockChecker blockChecker,
     FrontReporter reporter,
     IOptions<SiteOptions> site,
     TimeProvider time
@@ -35,7 +36,10 @@ internal sealed class FrontRequests(
         if (number is not null && launch is null)
             return new Problem("launch: this front has none with this number.", 404).ToHttpResult();
         var preview = await reporter.PreviewAsync(
-            new(id, launch?.Slots ?? front.Draft, launch?.At > now ? launch.At : now, NeedsPage: true),
+            new(id, launch?.Slots ?? front.Draft, launch?.At > now ? launch.At : now, NeedsPage: true)
+            {
+                Blocks = launch?.Blocks ?? front.Blocks,
+            },
             context.RequestAborted
         );
         return preview.Ok ? TypedResults.Ok(preview.Value) : preview.Problem.ToHttpResult();
@@ -49,9 +53,12 @@ internal sealed class FrontRequests(
             return front.Problem.ToHttpResult();
         var sections = RequestActor.GetSections(context.Request);
         var slots = await checker.CheckAsync(sent.Value!, front.Value, sections, context.RequestAborted);
-        return slots.Ok
-            ? await StoreAsync(front, known => known.SetDraft(slots.Value), context)
-            : slots.Problem.ToHttpResult();
+        if (!slots.Ok)
+            return slots.Problem.ToHttpResult();
+        var blocks = await blockChecker.CheckAsync(sent.Value!, front.Value, sections, context.RequestAborted);
+        return blocks.Ok
+            ? await StoreAsync(front, known => known.SetDraft(slots.Value, blocks.Value), context)
+            : blocks.Problem.ToHttpResult();
     }
 
     public async Task<IResult> UndoDraftAsync(string id, HttpContext context) =>

@@ -27,6 +27,8 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
         CancellationToken cancellation
     )
     {
+        if (request is { Slots: null, Blocks: not null })
+            return front.Draft.ToList();
         if (request.Slots is not { Count: <= Front.MaxSlots } sent)
             return new Problem($"slots: give a list of at most {Front.MaxSlots} slots; [] removes them all.");
         var (slots, known) = (new List<FrontSlot>(), front.ListSlots().ToList());
@@ -98,8 +100,8 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
             };
     }
 
-    // An article under embargo may wait in a slot. It shows when its embargo ends.
-    private async Task<Result<Article>> FindArticleAsync(string id, string? sections, CancellationToken cancellation)
+    /// <summary>An article that may be placed. One under embargo shows when its embargo ends.</summary>
+    public async Task<Result<Article>> FindArticleAsync(string id, string? sections, CancellationToken cancellation)
     {
         var missing = new Problem("there is no article with this id.");
         if (id.Length != IdLength || !id.All(char.IsAsciiLetterOrDigit))

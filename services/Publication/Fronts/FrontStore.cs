@@ -76,7 +76,13 @@ internal sealed class FrontStore(
         CancellationToken cancellation
     )
     {
-        var fronts = await RewriteAsync(slot => articleIds.Contains(slot.ArticleId) ? null : slot, cancellation);
+        var fronts = await RewriteAsync(
+            front =>
+                front
+                    .Rewrite(slot => articleIds.Contains(slot.ArticleId) ? null : slot)
+                    .RewriteBlocks(block => block with { ArticleIds = [.. block.ArticleIds.Except(articleIds)] }),
+            cancellation
+        );
         if (fronts.Count > 0 && articleIds.Count > 0)
             await recordRows.Journal!.NoteRemovalAsync(SiteRecordRow.Schema.Name, cancellation);
         var slots = fronts.SelectMany(front => front.ListSlots());
@@ -86,14 +92,23 @@ internal sealed class FrontStore(
     /// <summary>Takes a picture out of all slots, except those of one article.</summary>
     public Task RemovePictureAsync(string mediaId, string? exceptArticleId, CancellationToken cancellation) =>
         RewriteAsync(
-            slot =>
-                slot.Picture?.MediaId == mediaId && slot.ArticleId != exceptArticleId
-                    ? slot with
-                    {
-                        Picture = null,
-                    }
-                    : slot,
+            front =>
+                front.Rewrite(slot =>
+                    slot.Picture?.MediaId == mediaId && slot.ArticleId != exceptArticleId
+                        ? slot with
+                        {
+                            Picture = null,
+                        }
+                        : slot
+                ),
             cancellation
+        );
+
+    /// <summary>Gives blocks the new names of their terms, because another term may take a former name.</summary>
+    public Task FollowMovesAsync() =>
+        RewriteAsync(
+            front => front.RewriteBlocks(block => block.FollowMoves(site.Value.GetTaxonomy())),
+            CancellationToken.None
         );
 
     /// <summary>Moves the fronts of a renamed section and its subsections to their new ids in all editions.</summary>
@@ -127,7 +142,7 @@ internal sealed class FrontStore(
     }
 
     private async Task<List<FrontDocument>> RewriteAsync(
-        Func<FrontSlot, FrontSlot?> change,
+        Func<FrontDocument, FrontDocument> change,
         CancellationToken cancellation
     )
     {
@@ -138,7 +153,7 @@ internal sealed class FrontStore(
         return fronts;
 
         FrontDocument Rewrite(FrontDocument known) =>
-            known.Rewrite(change) is var next && !ReferenceEquals(next, known)
+            change(known) is var next && !ReferenceEquals(next, known)
                 ? next with
                 {
                     Version = known.Version + 1,

@@ -11,7 +11,7 @@ internal static class FrontsApi
     public static void AddFronts(this WebApplicationBuilder builder, string service)
     {
         builder.Services.AddDocuments(service, FrontDocument.Schema);
-        builder.Services.AddSingleton<FrontStore>().AddSingleton<FrontSlotChecker>();
+        builder.Services.AddSingleton<FrontStore>().AddSingleton<FrontSlotChecker>().AddSingleton<FrontBlockChecker>();
         builder.Services.AddSingleton<FrontReporter>().AddSingleton<FrontRequests>();
     }
 
@@ -35,7 +35,7 @@ internal static class FrontsApi
                 fronts.SetDraftAsync(id, context)
             )
             .Accepts<FrontDraftRequest>("application/json")
-            .DescribeChange("Replace the slots of the draft; readers see no change");
+            .DescribeChange("Replace the slots or blocks of the draft; readers see no change");
         one.MapPost("/draft/undo", (string id, HttpContext context, FrontRequests fronts) =>
                 fronts.UndoDraftAsync(id, context)
             )

@@ -98,6 +98,7 @@ internal sealed class TermMover(
         );
         if (set.Kind == TermKind.Section && isRename && !isLoop)
             await fronts.FollowRenameAsync(from, to);
+        await fronts.FollowMovesAsync();
         await moves.SetAsync(move with { DueAt = time.Now() }, CancellationToken.None);
         worker.Wake();
         return isLoop ? TermMovePlan.DescribeLoop(from, to) : null;

@@ -41,8 +41,10 @@ public sealed class FrontEditingTests
     public void A_long_history_is_cut_but_keeps_the_live_and_the_scheduled_launch()
     {
         var now = DateTimeOffset.UnixEpoch;
-        var front = new FrontDocument("home").SetDraft(Parse("P")).Launch(now.AddDays(1), "", now).Value!;
-        front = (front.SetDraft(Parse("L")) with { Version = 2 }).Launch(null, "", now).Value!.SetDraft(Parse("U"));
+        var front = new FrontDocument("home").SetDraft(Parse("P"), []).Launch(now.AddDays(1), "", now).Value!;
+        front = (front.SetDraft(Parse("L"), []) with { Version = 2 })
+            .Launch(null, "", now)
+            .Value!.SetDraft(Parse("U"), []);
         for (var version = 3; version < 2 * FrontDocument.MaxHistory; version++)
             front = (front with { Version = version }).Launch(null, "", now).Value!.Undo(version, now).Value!;
         Assert.Equal(FrontDocument.MaxHistory + 2, front.Launches.Count);

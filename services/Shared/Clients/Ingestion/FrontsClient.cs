@@ -14,8 +14,12 @@ public sealed class FrontsClient(IngestionClient api)
     public Task<Result<FrontPreview>> PreviewAsync(string id, int? launch) =>
         api.GetAsync<FrontPreview>($"/api/site/fronts/{id}/preview{launch:launch}");
 
-    public Task<Result<FrontReport>> SetDraftAsync(string id, IReadOnlyList<FrontSlot> slots, int version) =>
-        api.SendAsync<FrontReport>(HttpMethod.Put, $"/api/site/fronts/{id}/draft", new { slots }, version);
+    public Task<Result<FrontReport>> SetDraftAsync(
+        string id,
+        IReadOnlyList<FrontSlot> slots,
+        IReadOnlyList<FrontBlock> blocks,
+        int version
+    ) => api.SendAsync<FrontReport>(HttpMethod.Put, $"/api/site/fronts/{id}/draft", new { slots, blocks }, version);
 
     public Task<Result<FrontReport>> UndoDraftAsync(string id, int version) =>
         api.PostAsync<FrontReport>($"/api/site/fronts/{id}/draft/undo", null, version);

@@ -11,6 +11,15 @@ public sealed record Front(IReadOnlyList<FrontSlot> Slots, IReadOnlyList<Planned
     /// <summary>The most slots of a front, automatic ones included.</summary>
     public const int MaxSlots = 40;
 
+    public const int MaxBlocks = 24;
+
+    /// <summary>The blocks below the slots.</summary>
+    public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
+
+    /// <summary>The blocks that apply at a time.</summary>
+    public IReadOnlyList<FrontBlock> GetBlocks(DateTimeOffset now) =>
+        Planned.LastOrDefault(planned => planned.At <= now)?.Blocks ?? Blocks;
+
     /// <summary>The slots that apply at a time. Some of their pins may have ended.</summary>
     public IReadOnlyList<FrontSlot> GetSlots(DateTimeOffset now) =>
         Planned.LastOrDefault(planned => planned.At <= now)?.Slots ?? Slots;

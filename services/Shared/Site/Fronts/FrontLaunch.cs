@@ -12,4 +12,7 @@ public sealed record FrontLaunch(int Number, DateTimeOffset At, string By, IRead
 {
     /// <summary>Time at which it was undone; null if it was not.</summary>
     public DateTimeOffset? UndoneAt { get; init; }
+
+    /// <summary>The blocks below the slots.</summary>
+    public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
 }

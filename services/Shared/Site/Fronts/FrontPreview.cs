@@ -13,4 +13,10 @@ public sealed record FrontPreview(string Name, IReadOnlyList<FrontPlace> Places)
 
     /// <summary>Hashes of the page's script elements.</summary>
     public IReadOnlyList<string> Scripts { get; init; } = [];
+
+    /// <summary>The state of each block, in their order.</summary>
+    public IReadOnlyList<ShownBlock>? ShownBlocks { get; init; }
+
+    /// <summary>The labels of the theme's layouts, by key; empty if the theme shows no blocks on this page.</summary>
+    public IReadOnlyDictionary<string, string>? Layouts { get; init; }
 }

@@ -9,4 +9,7 @@ public sealed record FrontPreviewOrder(string Id, IReadOnlyList<FrontSlot> Slots
 {
     /// <summary>Rendering's internal endpoint.</summary>
     public const string RenderPath = "/render/front";
+
+    /// <summary>The blocks below the slots.</summary>
+    public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
 }

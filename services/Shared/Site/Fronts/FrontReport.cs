@@ -23,7 +23,7 @@ public sealed record FrontReport : IRedactable
     /// <summary>The slots of the draft, the lead first.</summary>
     public required IReadOnlyList<FrontSlot> Draft { get; init; }
 
-    /// <summary>Whether the draft has the slots that readers get.</summary>
+    /// <summary>Whether the draft has the slots and blocks that readers get.</summary>
     public bool IsDraftLive { get; init; }
 
     /// <summary>Whether there is an earlier draft to return to.</summary>
@@ -40,6 +40,15 @@ public sealed record FrontReport : IRedactable
 
     /// <summary>The first articles that the draft would show now, with backfill; null when the name is.</summary>
     public IReadOnlyList<FrontPlace>? Places { get; init; }
+
+    /// <summary>The blocks of the draft.</summary>
+    public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
+
+    /// <summary>The state of each block, in their order.</summary>
+    public IReadOnlyList<ShownBlock>? ShownBlocks { get; init; }
+
+    /// <summary>The labels of the theme's layouts, by key; empty if the theme shows no blocks on this page.</summary>
+    public IReadOnlyDictionary<string, string>? Layouts { get; init; }
 
     object IRedactable.Redact() =>
         new FrontReport

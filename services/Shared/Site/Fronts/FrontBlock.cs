@@ -1,0 +1,59 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Site.Fronts;
+
+/// <summary>A block below the top stories of a front.</summary>
+public sealed record FrontBlock : ExtensibleRecord
+{
+    public const int MaxCount = 12;
+    public const int DefaultCount = 4;
+
+    /// <summary>The most characters in a title or a name.</summary>
+    public const int MaxLength = 300;
+
+    public required BlockSource Source { get; init; }
+
+    /// <summary>A section's path within the edition, a topic, an author, a kind or the id of a channel.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Its heading as plain text; null for the name of its source.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>The most stories that it shows.</summary>
+    public int Count { get; init; } = DefaultCount;
+
+    /// <summary>One of the theme's layouts. Without it, or in a theme that lacks it, the first applies.</summary>
+    public string? Layout { get; init; }
+
+    /// <summary>The chosen stories, in their order.</summary>
+    public IReadOnlyList<string> ArticleIds { get; init; } = [];
+
+    public bool HasStories() => Source is not (BlockSource.Signup or BlockSource.Channel or BlockSource.Sponsor);
+
+    public bool NeedsName() => FindTermKind() is not null || Source is BlockSource.Kind or BlockSource.Channel;
+
+    public TermKind? FindTermKind() =>
+        Source switch
+        {
+            BlockSource.Section => TermKind.Section,
+            BlockSource.Topic => TermKind.Topic,
+            BlockSource.Author => TermKind.Author,
+            _ => null,
+        };
+
+    /// <summary>The block with today's name of its section, topic or author.</summary>
+    public FrontBlock FollowMoves(Taxonomy taxonomy)
+    {
+        if (Name is null || FindTermKind() is not { } kind)
+            return this;
+        var name = kind == TermKind.Section ? taxonomy.ResolveSectionPath(Name) : taxonomy.Resolve(kind, [Name])[0];
+        return this with { Name = name };
+    }
+
+    public bool Equals(FrontBlock? other) =>
+        other is not null
+        && (Source, Name, Title, Count, Layout) == (other.Source, other.Name, other.Title, other.Count, other.Layout)
+        && ArticleIds.SequenceEqual(other.ArticleIds);
+
+    public override int GetHashCode() => HashCode.Combine(Source, Name);
+}
