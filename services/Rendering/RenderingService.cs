@@ -79,7 +79,11 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.Services.AddSingleton<MessagePages>();
         builder.Services.AddSingleton<MostReadArticles>();
         builder.Services.AddSingleton<ArticlePages>();
-        builder.Services.AddSingleton<SitePages>().AddSingleton<ArchivePages>().AddSingleton<RedirectPatterns>();
+        builder
+            .Services.AddSingleton<SitePages>()
+            .AddSingleton<HomePages>()
+            .AddSingleton<ArchivePages>()
+            .AddSingleton<RedirectPatterns>();
         builder.Services.AddSingleton<RedirectResolver>().AddSingleton<StaticPageCatalog>();
         builder.Services.AddSingleton<ISiteRecordListener>(services =>
             services.GetRequiredService<StaticPageCatalog>()

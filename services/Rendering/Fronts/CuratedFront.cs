@@ -41,6 +41,9 @@ internal sealed class CuratedFront
     /// <summary>Tags of the page, besides those of the articles that it shows.</summary>
     public IReadOnlyList<string> Tags { get; init; } = [];
 
+    /// <summary>The blocks below the slots.</summary>
+    public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
+
     /// <summary>The pinned articles.</summary>
     public IEnumerable<Article> Articles => slots.Select(slot => slot.Article).OfType<Article>();
 

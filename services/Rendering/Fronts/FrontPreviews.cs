@@ -2,6 +2,7 @@ using System.Text;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
@@ -13,7 +14,9 @@ namespace Broadsheet.Rendering.Fronts;
 internal sealed class FrontPreviews(
     FrontReader fronts,
     SitePages pages,
+    HomePages homes,
     PageContextBuilder contexts,
+    ThemeCatalog themes,
     IReadModel model,
     ReadModelUpdater updater,
     IOptions<SiteOptions> site
@@ -57,18 +60,20 @@ internal sealed class FrontPreviews(
         var address = FrontId.GetAddress(order.Id);
         var (edition, rest) = PublicationProfile.For(site.Value).EditionIn(address);
         var front = await fronts.ReadPreviewAsync(order, cancellation);
+        // Only the whole page tells which stories are left for each block.
+        var isRendered = order.NeedsPage || order.Blocks.Count > 0;
         if (FrontId.IsHome(order.Id) && rest.Length == 0)
         {
             var context = await contexts.BuildAsync(edition, cancellation);
             var ranked = HomeRanking.Rank(
                 [
-                    .. await ListArticlesAsync(ListNames.Pins(edition.Segment), SitePages.MaxPins),
-                    .. await ListArticlesAsync(edition.ListName, SitePages.CandidatesForHome),
+                    .. await ListArticlesAsync(ListNames.Pins(edition.Segment), HomePages.MaxPins),
+                    .. await ListArticlesAsync(edition.ListName, HomePages.CandidatesForHome),
                 ],
                 context.Publication.WeightOf
             );
-            var home = order.NeedsPage ? await pages.GetHomeAsync(edition, cancellation, front) : null;
-            return Describe(edition.Name, front, front.ArrangeHome(ranked, context), home);
+            var home = isRendered ? await homes.GetAsync(edition, cancellation, front) : null;
+            return Describe(order, edition.Name, front, front.ArrangeHome(ranked, context), home);
         }
         if (
             FrontId.IsHome(order.Id)
@@ -79,17 +84,19 @@ internal sealed class FrontPreviews(
             return TypedResults.NotFound();
         var first = PageRange.Create(await model.CountArticlesAsync(list, cancellation), null)!.Value;
         return Describe(
+            order,
             page.Name,
             front,
             front.ArrangeList(await ListArticlesAsync(list, first.Take)),
-            order.NeedsPage ? await pages.GetListAsync(edition, list, page, null, cancellation, front) : null
+            isRendered ? await pages.GetListAsync(edition, list, page, null, cancellation, front) : null
         );
 
         Task<IReadOnlyList<Contracts.Article>> ListArticlesAsync(string name, int take) =>
             model.ListArticlesAsync(name, 0, take, bodies: false, cancellation);
     }
 
-    private static IResult Describe(
+    private IResult Describe(
+        FrontPreviewOrder request,
         string name,
         CuratedFront front,
         IReadOnlyList<PlacedArticle> order,
@@ -113,7 +120,9 @@ internal sealed class FrontPreviews(
         return TypedResults.Ok(
             new FrontPreview(name, [.. places])
             {
-                Html = page is null ? null : Encoding.UTF8.GetString(page.Content),
+                ShownBlocks = page?.Blocks ?? [],
+                Layouts = themes.Active.GetLayouts(FrontId.IsHome(request.Id) ? "home" : "list"),
+                Html = page is null || !request.NeedsPage ? null : Encoding.UTF8.GetString(page.Content),
                 Styles = page?.Styles ?? [],
                 Scripts = page?.Scripts ?? [],
             }

@@ -17,16 +17,17 @@ internal sealed class FrontReader(SiteRecords records, IReadModel model, Picture
     public Task<CuratedFront> ReadLiveAsync(string id, CancellationToken cancellation)
     {
         var now = time.GetUtcNow();
-        var slots = records.Find<Front>(SiteRecordKinds.Front, id)?.GetSlots(now) ?? [];
-        return ReadAsync(id, slots, now, isPreview: false, cancellation);
+        var front = records.Find<Front>(SiteRecordKinds.Front, id) ?? new([], []);
+        return ReadAsync(id, front.GetSlots(now), front.GetBlocks(now), now, isPreview: false, cancellation);
     }
 
     public Task<CuratedFront> ReadPreviewAsync(FrontPreviewOrder order, CancellationToken cancellation) =>
-        ReadAsync(order.Id, order.Slots, order.At, isPreview: true, cancellation);
+        ReadAsync(order.Id, order.Slots, order.Blocks, order.At, isPreview: true, cancellation);
 
     private async Task<CuratedFront> ReadAsync(
         string id,
         IReadOnlyList<FrontSlot> slots,
+        IReadOnlyList<FrontBlock> blocks,
         DateTimeOffset now,
         bool isPreview,
         CancellationToken cancellation
@@ -39,6 +40,7 @@ internal sealed class FrontReader(SiteRecords records, IReadModel model, Picture
         return new([.. slots.Select(slot => slot with { Picture = pictures.Apply(slot.Picture) })], articles, now)
         {
             IsPreview = isPreview,
+            Blocks = blocks,
             Tags = isWaiting ? [GetTag(id), PageTags.Home] : [GetTag(id)],
         };
     }

@@ -9,6 +9,9 @@ internal static class FrontRendering
     public static void AddFronts(this IServiceCollection services) =>
         services
             .AddSingleton<FrontReader>()
+            .AddSingleton<StoryReader>()
+            .AddSingleton<PageBlocks>()
+            .AddSingleton<ThemeLists>()
             .AddSingleton<FrontPreviews>()
             .AddSingleton<ISiteRecordListener, FrontEvictor>();
 

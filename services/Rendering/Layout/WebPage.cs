@@ -1,4 +1,5 @@
 using Broadsheet.Rendering.Models;
+using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -56,6 +57,18 @@ internal sealed record WebPage
     /// The content of a page without a model, including its only h1. The theme gives it only the layout.
     /// </summary>
     public SafeHtml Main { get; init; }
+
+    /// <summary>The theme's lists that have stories, by key.</summary>
+    public Dictionary<string, BandModel> Lists { get; init; } = [];
+
+    /// <summary>The state of its blocks, for editors.</summary>
+    public IReadOnlyList<ShownBlock> Blocks { get; init; } = [];
+
+    /// <summary>The cache tags of its blocks and lists.</summary>
+    public IReadOnlyList<string> Tags { get; init; } = [];
+
+    /// <summary>Whether a block has the sign-up form, which then does not stand above the footer.</summary>
+    public bool HasSignupBlock { get; init; }
 
     public bool IsHome => Model is HomeModel;
 }

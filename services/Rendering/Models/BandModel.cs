@@ -8,7 +8,7 @@ internal sealed record BandModel
 
     /// <summary>
     /// The built-in arrangement: <c>feature</c>, <c>mirrored</c>, <c>row</c>, <c>lines</c>, <c>columns</c>,
-    /// <c>opinion</c>, <c>strip</c> or <c>gallery</c>.
+    /// <c>opinion</c>, <c>strip</c> or <c>gallery</c>. A block has one of the theme's layouts.
     /// </summary>
     public required string Layout { get; init; }
 
@@ -20,4 +20,7 @@ internal sealed record BandModel
 
     /// <summary>Small bands that stand side by side. They have the same stories as <c>cards</c>.</summary>
     public IReadOnlyList<BandModel> Columns { get; init; } = [];
+
+    /// <summary>In a block without stories: the sign-up form, a live channel or the sponsor. Required.</summary>
+    public SafeHtml Content { get; init; }
 }

@@ -39,4 +39,10 @@ internal sealed record HomeModel
 
     /// <summary>A sponsor's advertisement with its label. Required.</summary>
     public SafeHtml Sponsor { get; init; }
+
+    /// <summary>
+    /// The editors' blocks, which belong below <c>top</c>. Blocks of stories take the place of <c>more</c>,
+    /// <c>bands</c>, <c>same_story</c> and <c>most_read</c>, which are then empty.
+    /// </summary>
+    public IReadOnlyList<BandModel> Blocks { get; init; } = [];
 }

@@ -52,4 +52,7 @@ internal sealed record ListModel
 
     /// <summary>Links to newer and older pages. Required.</summary>
     public SafeHtml Pagination { get; init; }
+
+    /// <summary>The editors' blocks, for below <c>opening</c>. Their stories are not in <c>cards</c>.</summary>
+    public IReadOnlyList<BandModel> Blocks { get; init; } = [];
 }

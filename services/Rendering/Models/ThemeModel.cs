@@ -8,4 +8,7 @@ internal sealed record ThemeModel
 
     /// <summary>Its own interface text, in the page's language.</summary>
     public required Dictionary<string, string> Text { get; init; }
+
+    /// <summary>Its declared lists, each a band. One without stories on this page is nil.</summary>
+    public Dictionary<string, BandModel> Lists { get; init; } = [];
 }

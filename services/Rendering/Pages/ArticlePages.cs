@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
@@ -16,6 +17,7 @@ internal sealed class ArticlePages(
     RelatedArticlesClient relatedClient,
     MostReadArticles mostRead,
     PageContextBuilder contexts,
+    ThemeLists themeLists,
     MessagePages messages,
     SponsorCatalog sponsors,
     IOptions<SiteOptions> site
@@ -161,21 +163,20 @@ internal sealed class ArticlePages(
             .Distinct();
         var posts = await postsTask;
         article = site.Value.GetTaxonomy().RemoveHiddenTopics(article);
-        return PageResponse.FromPage(
+        var view = ArticleView.Render(
             context,
-            ArticleView.Render(
-                context,
-                posts.LastChange > article.Updated ? article with { Updated = posts.LastChange.Value } : article,
-                new RelatedContent
-                {
-                    SameStory = sameStory,
-                    Related = related,
-                    Newest = newest,
-                    Posts = posts,
-                },
-                variant
-            )
-        ) with
+            posts.LastChange > article.Updated ? article with { Updated = posts.LastChange.Value } : article,
+            new RelatedContent
+            {
+                SameStory = sameStory,
+                Related = related,
+                Newest = newest,
+                Posts = posts,
+            },
+            variant
+        );
+        view = await themeLists.AddAsync(context, view, null, cancellation);
+        return PageResponse.FromPage(context, view) with
         {
             Variant = variant,
             CacheControl = variant == PageVariant.Outage ? "no-store" : null,

@@ -40,6 +40,8 @@ internal sealed class PageContextBuilder(
     /// <summary>Whether the options are unsaved ones.</summary>
     public bool IsPreview => PreviewTheme is not null;
 
+    public Theme Theme => PreviewTheme ?? themes.Active;
+
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>The data that all pages of an edition share.</summary>
@@ -67,7 +69,7 @@ internal sealed class PageContextBuilder(
         {
             Edition = edition,
             Records = records,
-            Theme = PreviewTheme ?? themes.Active,
+            Theme = Theme,
             IsPreview = IsPreview,
             AllSections = Publication.OrderSections(outermost, MostInMenu),
             Pages = staticPages.List(),

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Rendering.Themes;
+using Broadsheet.Site.Fronts;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 
@@ -24,8 +25,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     public IReadOnlyList<string> Tags { get; init; } = [];
 
     /// <summary>
-    /// Tags of what all pages show above their content: the navigation, and breaking news if there are any. They count
-    /// only if the page has <see cref="Tags"/>.
+    /// Tags of what a page shows around its own content: the navigation, breaking news, blocks and the theme's lists.
+    /// They count only if the page has <see cref="Tags"/>.
     /// </summary>
     public IReadOnlyList<string> FrameTags { get; init; } = [];
 
@@ -66,6 +67,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
 
     /// <inheritdoc cref="WebPage.HasChannel"/>
     public bool HasChannel { get; init; }
+
+    /// <inheritdoc cref="WebPage.Blocks"/>
+    public IReadOnlyList<ShownBlock> Blocks { get; init; } = [];
 
     /// <summary>Origins of analytics that the page may call.</summary>
     public IReadOnlyList<string> ScriptHosts { get; init; } = [];
@@ -118,6 +122,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         new(status, "text/html; charset=utf-8", PageLayout.Render(context, page))
         {
             Frames = page.Frames,
+            Blocks = page.Blocks,
             HasChannel = page.HasChannel,
             Scripts =
             [
@@ -128,6 +133,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             FrameTags =
             [
                 PageTags.Navigation,
+                .. page.Tags,
                 .. context.Breaking is { } breaking ? [PageTags.ForHeadline(breaking)] : Array.Empty<string>(),
             ],
             Styles = [.. PageStyles.List(context, page).Select(style => style.Hash)],

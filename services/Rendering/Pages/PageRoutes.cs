@@ -35,8 +35,8 @@ internal static partial class PageRoutes
         var broker = routes.ServiceProvider.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMQ");
         if (!string.IsNullOrEmpty(broker))
             pages.AddEndpointFilter(RequireCurrentModelAsync);
-        pages.MapMethods("/", Reading, (SitePages site, CancellationToken cancellation) =>
-            site.GetHomeAsync(PublicationProfile.For(options.Value).First, cancellation)
+        pages.MapMethods("/", Reading, (HomePages homes, CancellationToken cancellation) =>
+            homes.GetAsync(PublicationProfile.For(options.Value).First, cancellation)
         );
         pages.MapMethods(Search, Reading, (HttpRequest request, SearchPages search, CancellationToken cancellation) =>
             search.GetResultsAsync(PublicationProfile.For(options.Value).First, request.Query, cancellation)

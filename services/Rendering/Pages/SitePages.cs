@@ -12,15 +12,17 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
 
-/// <summary>The home page, lists and directories of an edition, and the way to the page at an address.</summary>
+/// <summary>The lists and directories of an edition, and the way to the page at an address.</summary>
 internal sealed class SitePages(
     IReadModel model,
-    PageEvictor evictor,
+    HomePages homes,
     ReadModelUpdater updater,
     ArticlePages articles,
     StaticPageCatalog staticPages,
     MostReadArticles mostRead,
     FrontReader fronts,
+    PageBlocks pageBlocks,
+    ThemeLists themeLists,
     PageContextBuilder contexts,
     MessagePages messages,
     SponsorCatalog sponsors,
@@ -28,80 +30,10 @@ internal sealed class SitePages(
     IOptions<RenderingOptions> options
 )
 {
-    private const int LatestOnHome = 24;
     private const string TopicsPath = "topics";
     private const string AuthorsPath = "authors";
 
-    // The newest articles among which the most important are chosen.
-    public const int CandidatesForHome = 60;
-    public const int MaxPins = 20;
-
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
-
-    /// <summary>The home page of an edition, with its launched front or with that of a preview.</summary>
-    public async Task<PageResponse> GetHomeAsync(
-        Edition edition,
-        CancellationToken cancellation,
-        CuratedFront? front = null
-    )
-    {
-        if (!updater.IsComplete)
-            return messages.Unavailable();
-        front ??= await fronts.ReadLiveAsync(FrontId.ForHome(edition.Segment), cancellation);
-        // Each section's list can fill its block even if all articles of the front are from that section.
-        var (subsections, lists) = await model.GetHomeContentAsync(
-            edition.Root,
-            PageContextBuilder.OutermostSections,
-            subsections =>
-                [
-                    (edition.ListName, CandidatesForHome),
-                    (ListNames.Pins(edition.Segment), MaxPins),
-                    (ListNames.Breaking(edition.Segment), 1),
-                    .. contexts
-                        .OrderNavigation(subsections)
-                        .Select(section => (section.Address, BandPlan.MostInSection + HomeView.MostOnFront)),
-                ],
-            cancellation
-        );
-        var (context, newest, pinned, sectionArticles) = (
-            contexts.Build(edition, subsections, lists[2]) with
-            {
-                Sponsor = sponsors.Choose(SponsorSlot.Front, section: null),
-                MostRead = await mostRead.FindAsync(edition, cancellation),
-                LiveUpdates = await LiveBlogUpdates.FindAsync(
-                    model,
-                    front.Articles.Concat(lists.SelectMany(list => list)),
-                    cancellation
-                ),
-                IsPreview = contexts.IsPreview || front.IsPreview,
-            },
-            lists[0],
-            lists[1],
-            lists.Skip(3).ToList()
-        );
-        if (!context.IsPreview)
-            evictor.Schedule(PageTags.Home, [FindNextDay(context.Now)], [PageTags.Home]);
-        var ranked = HomeRanking.Rank(pinned.Concat(newest), Publication.WeightOf);
-        var page = HomeView.Render(
-            context,
-            ranked,
-            context.Navigation.Zip(sectionArticles).ToList(),
-            LatestOnHome,
-            front
-        );
-        var shown = ((PageSubject.HomePage)page.Subject!).Articles;
-        return PageResponse.FromPage(context, page) with
-        {
-            Tags = [PageTags.Home, .. front.Tags, .. PageTags.ForList(shown, context)],
-        };
-    }
-
-    // The masthead has the date.
-    private DateTimeOffset FindNextDay(DateTimeOffset now)
-    {
-        var midnight = TimeZoneInfo.ConvertTime(now, Publication.Zone).Date.AddDays(1);
-        return new(midnight, Publication.Zone.GetUtcOffset(midnight));
-    }
 
     /// <summary>
     /// Finds the page at an address: an article, a topic, an author, a section or an edition; else 404.
@@ -121,7 +53,7 @@ internal sealed class SitePages(
         var (edition, rest) = Publication.EditionIn(address.Trim('/'));
         if (rest.Length == 0)
             return address == edition.Home
-                ? await GetHomeAsync(edition, cancellation)
+                ? await homes.GetAsync(edition, cancellation)
                 : PageResponse.Redirect(edition.Home, permanent: true);
         if (site.Value.Channels.Find(one => rest == $"{ChannelOptions.Segment}/{one.Id}") is { } channel)
             return await GetChannelAsync(edition, channel, cancellation);
@@ -134,7 +66,8 @@ internal sealed class SitePages(
         )
         {
             var context = await contexts.BuildAsync(edition, cancellation);
-            return PageResponse.FromPage(context, HousePageView.Render(context, housePage)) with
+            var view = await themeLists.AddAsync(context, HousePageView.Render(context, housePage), null, cancellation);
+            return PageResponse.FromPage(context, view) with
             {
                 Tags = [PageTags.House, PageTags.ForSection(address[1..])],
             };
@@ -366,7 +299,11 @@ internal sealed class SitePages(
             LiveUpdates = await LiveBlogUpdates.FindAsync(model, shown, cancellation),
             IsPreview = contexts.IsPreview || front.IsPreview,
         };
-        return PageResponse.FromPage(context, ListView.Render(context, page, articles, range, front)) with
+        var blocks = context.Theme.GetLayouts("list").Count > 0 ? front.Blocks : [];
+        var view = ListView.Render(PageBlocks.LeaveSponsor(context, blocks), page, articles, range, front);
+        view = await pageBlocks.AddAsync(context, view, blocks, cancellation);
+        view = await themeLists.AddAsync(context, view, page, cancellation);
+        return PageResponse.FromPage(context, view) with
         {
             Tags = [page.Tag, .. page.OtherTags, .. front.Tags, .. PageTags.ForList(shown, context)],
         };

@@ -8,6 +8,8 @@ namespace Broadsheet.Rendering.Themes;
 /// <summary>A version of a theme with its parsed templates. The built-in theme supplies those that it lacks.</summary>
 internal sealed record Theme
 {
+    private readonly string[] templatesWithBlocks;
+
     /// <exception cref="TemplateException">A template has a syntax error.</exception>
     public Theme(ThemeVersion version, IReadOnlyDictionary<string, byte[]> files)
     {
@@ -15,6 +17,13 @@ internal sealed record Theme
         Templates = files
             .Where(file => ThemePaths.IsTemplate(file.Key))
             .ToDictionary(file => file.Key, file => new TemplateFile(file.Key, Encoding.UTF8.GetString(file.Value)));
+        string[] fronts = ["home", "list"];
+        templatesWithBlocks = Array.FindAll(fronts, name =>
+            !Templates.ContainsKey($"templates/{name}.liquid") || Mentions(name + ".blocks")
+        );
+
+        bool Mentions(string variable) =>
+            Templates.Keys.Any(path => files[path].AsSpan().IndexOf(Encoding.UTF8.GetBytes(variable)) >= 0);
     }
 
     public static Theme BuiltIn { get; } = FindShipped(ShippedThemes.BuiltInId)!;
@@ -37,6 +46,17 @@ internal sealed record Theme
 
     public static Theme? FindShipped(string id) =>
         ShippedThemes.Find(id) is { } package ? new(package.Version with { Id = id }, package.Files) : null;
+
+    /// <summary>
+    /// The layouts for the blocks of a template. There are none if it does not write blocks: its pages stay automatic,
+    /// and so lose no story.
+    /// </summary>
+    public Dictionary<string, string> GetLayouts(string template)
+    {
+        if (!templatesWithBlocks.Contains(template))
+            return [];
+        return Version.Manifest.Layouts.Count > 0 ? Version.Manifest.Layouts : BuiltIn.Version.Manifest.Layouts;
+    }
 
     public TemplateFile? FindPartial(string name) => Find($"partials/{name}.liquid");
 

@@ -34,14 +34,16 @@ internal static class HomeView
     /// Renders the page. <paramref name="ranked"/> are the newest and the pinned articles, the most important first
     /// (<see cref="HomeRanking"/>). <paramref name="sections"/> are the newest articles of each section, in the order
     /// of the navigation. The <paramref name="latest"/> newest articles are all on the page. The slots of
-    /// <paramref name="curated"/> take the first places.
+    /// <paramref name="curated"/> take the first places. If it <paramref name="hasBlocks"/> of stories, only the top
+    /// is filled.
     /// </summary>
     public static WebPage Render(
         PageContext context,
         IReadOnlyList<Article> ranked,
         IReadOnlyList<(Section Section, IReadOnlyList<Article> Articles)> sections,
         int latest = int.MaxValue,
-        CuratedFront? curated = null
+        CuratedFront? curated = null,
+        bool hasBlocks = false
     )
     {
         var newest = ranked.OrderByDescending(article => article.FirstPublished).Take(latest).ToList();
@@ -51,22 +53,27 @@ internal static class HomeView
         var home = new HomeModel
         {
             Today = context.Strings.FormatDay(context.Now),
-            MostRead = MostReadView.ListHeadlines(context, context.Strings, MostReadHeadlines),
+            MostRead = hasBlocks ? [] : MostReadView.ListHeadlines(context, context.Strings, MostReadHeadlines),
             Sponsor = SponsorView.Render(context.Sponsor, context.Strings),
         };
         if (newest.Count < FewestForLatest)
         {
             List<Article> all = [.. top.UnionBy(ranked, article => article.Id)];
+            if (hasBlocks)
+                all = [.. all.Take(Math.Max(1 + MostBeside, CuratedFront.CountFixed(order)))];
             return CreatePage(context, all, SmallFrontView.Arrange(home, all, context));
         }
         var candidates = top.Take(1 + MostBeside + PicturesBeside).ToList();
-        var sublinks = candidates is [{ Story: { } story } lead, ..]
-            ? ranked
-                .Where(article => article.Story == story && article.Id != lead.Id && article.Language == lead.Language)
-                .Where(article => !curated.Pins(article))
-                .Take(MostSublinks)
-                .ToList()
-            : [];
+        var sublinks =
+            !hasBlocks && candidates is [{ Story: { } story } lead, ..]
+                ? ranked
+                    .Where(article =>
+                        article.Story == story && article.Id != lead.Id && article.Language == lead.Language
+                    )
+                    .Where(article => !curated.Pins(article))
+                    .Take(MostSublinks)
+                    .ToList()
+                : [];
         var beside = ChooseBeside(candidates, sublinks, curated);
         var further = BandPlan.CreateFurtherSlots(top, 1 + beside.Count, CuratedFront.CountFixed(order));
         List<Article> front =
@@ -85,7 +92,9 @@ internal static class HomeView
                 )
                 .ToList()
             : newest.Take(LatestBesideText).ToList();
-        var plan = BandPlan.Create(sections, newest, front.Select(article => article.Id).ToHashSet(), headlines);
+        var plan = hasBlocks
+            ? []
+            : BandPlan.Create(sections, newest, front.Select(article => article.Id).ToHashSet(), headlines);
         List<Article> shown =
         [
             .. front.UnionBy(headlines, article => article.Id),
@@ -99,11 +108,8 @@ internal static class HomeView
             Latest = [.. GroupByDay(headlines, context)],
             Bands = [.. plan.Select(band => BandView.Create(band, context))],
         };
-        return CreatePage(
-            context,
-            shown,
-            AddOrders(home, CardView.Create(candidates[0], context, CardStyle.Lead), shown)
-        );
+        home = AddOrders(home, CardView.Create(candidates[0], context, CardStyle.Lead), shown);
+        return CreatePage(context, shown, hasBlocks ? home with { More = [] } : home);
     }
 
     // The same cards as two plain lists, for themes with a layout of their own.

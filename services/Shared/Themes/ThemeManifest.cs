@@ -13,6 +13,7 @@ public sealed record ThemeManifest
     public const int CurrentContract = 1;
 
     public const int MaxSettings = 50;
+    private const int MaxLists = 12;
     private const int MaxName = 80;
 
     private static readonly JsonSerializerOptions Handwritten = new(JsonDefaults.Options)
@@ -39,6 +40,16 @@ public sealed record ThemeManifest
 
     /// <summary>The theme's own interface text, by language and key.</summary>
     public Dictionary<string, Dictionary<string, string>> Text { get; init; } = [];
+
+    /// <summary>The lists of stories that its templates get, by their keys.</summary>
+    public Dictionary<string, ThemeList> Lists { get; init; } = [];
+
+    /// <summary>The labels of its layouts for blocks, by key. Without any it has those of the built-in theme.</summary>
+    public Dictionary<string, string> Layouts { get; init; } = [];
+
+    public ThemeStyles Styles { get; init; }
+
+    public ColourScheme ColourScheme { get; init; }
 
     public static Result<ThemeManifest> Parse(string json)
     {
@@ -82,6 +93,17 @@ public sealed record ThemeManifest
             return $"give at most {MaxSettings} settings.";
         if (Text.Values.Any(texts => texts is null))
             return "text: give each language an object with its texts.";
+        if (Layouts.Any(layout => !IsKey(layout.Key) || string.IsNullOrWhiteSpace(layout.Value)))
+            return "layouts: give each a key of letters, digits and underscores, and a label.";
+        if (Lists.Count > MaxLists)
+            return $"give at most {MaxLists} lists.";
+        foreach (var (key, list) in Lists)
+        {
+            if (!IsKey(key) || list is null)
+                return $"lists, {key}: name it with letters, digits and underscores, and give its source.";
+            if (list.FindProblem(this) is { } problem)
+                return $"lists, {key}: {problem}";
+        }
         foreach (var (key, setting) in Settings)
         {
             if (!IsKey(key))

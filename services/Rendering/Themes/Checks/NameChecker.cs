@@ -249,6 +249,8 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
                 setting => setting.Key,
                 setting => setting.Value.Type == ThemeSettingType.Picture ? typeof(ImageModel) : typeof(string)
             );
+        if (type == typeof(Dictionary<string, BandModel>))
+            return manifest.Lists.ToDictionary(list => list.Key, _ => typeof(BandModel));
         if (IsModel(type))
             return ModelAccess
                 .ListProperties(type)
