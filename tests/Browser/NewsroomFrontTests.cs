@@ -98,6 +98,69 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         await editor.CheckAsync("front-touch");
     }
 
+    [Fact]
+    public async Task A_home_page_with_three_towns_is_built_by_keyboard_launched_and_undone()
+    {
+        await using var paper = new BrowserFixture { Site = new() };
+        await paper.InitializeAsync();
+        string[] towns = ["Alder", "Birch", "Cedar"];
+        for (var number = 0; number < 21; number++)
+        {
+            var fields = new
+            {
+                section = towns[number % 3],
+                headline = $"Story {number}",
+                firstPublished = paper.Site.Now.AddHours(-number),
+            };
+            await paper.Site.PostArticleAsync(new TestStory(paper.Site).Create(fields));
+        }
+        await paper.Site.SettleAsync();
+        var automatic = TestFront.ReadOrder(await paper.Site.GetTextAsync("/"));
+        await using var editor = await NewsroomPage.OpenAsync(paper, path: "/newsroom/fronts/home");
+        page = editor.Page;
+
+        foreach (var town in towns)
+        {
+            await page.GetByRole(AriaRole.Link, new() { Name = "Section", Exact = true }).PressAsync("Enter");
+            await Assertions.Expect(page.Locator("[name=name]")).ToBeFocusedAsync();
+            foreach (var typed in new[] { town, $"From {town}", "3", "Col" })
+            {
+                await page.Keyboard.TypeAsync(typed);
+                await page.Keyboard.PressAsync("Tab");
+            }
+            await page.Keyboard.PressAsync("Enter");
+            await ExpectStatusAsync("The block is saved");
+        }
+        await page.GetByRole(AriaRole.Link, new() { Name = "Chosen stories" }).PressAsync("Enter");
+        await page.GetByRole(AriaRole.Checkbox, new() { Name = "Story 20" }).PressAsync("Space");
+        await page.GetByRole(AriaRole.Checkbox, new() { Name = "Story 19" }).PressAsync("Space");
+        await FindButton("Search").ClickAndWaitAsync();
+        await Assertions.Expect(page.Locator("[name=article]:checked")).ToHaveCountAsync(2);
+        await editor.CheckAsync("front-block");
+        await PressAsync("Save to the draft", "The block is saved");
+        await page.Locator("#front-rows .is-placed").First.WaitForAsync();
+        await PressAsync("Remove the block “Chosen stories”", "is removed");
+        await PressAsync("Move the block “From Cedar” up", "has moved up");
+        await Assertions.Expect(FindButton("Move the block “From Cedar” up")).ToBeFocusedAsync();
+        await page.EvaluateAsync("() => scrollTo(0, 0)");
+        await editor.CheckAsync("front-blocks");
+        Assert.Equal(automatic, TestFront.ReadOrder(await paper.Site.GetTextAsync("/")));
+
+        await FindButton("Launch now").PressAsync("Enter");
+        await FindButton("Undo launch").WaitForAsync();
+        await paper.Site.SettleAsync();
+        var home = await paper.OpenAsync("/");
+        await Assertions
+            .Expect(home.Locator(".columns h2"))
+            .ToHaveTextAsync(["From Alder", "From Cedar", "From Birch"]);
+        await Assertions.Expect(home.Locator(".columns .card")).ToHaveCountAsync(9);
+
+        await FindButton("Undo launch").PressAsync("Enter");
+        await Assertions.Expect(FindButton("Undo launch")).ToHaveCountAsync(0);
+        await paper.Site.SettleAsync();
+        Assert.Equal(automatic, TestFront.ReadOrder(await paper.Site.GetTextAsync("/")));
+    }
+
     private async Task ExpectRowOnStoryAsync(string id)
     {
         await FindRow(id).WaitForAsync();

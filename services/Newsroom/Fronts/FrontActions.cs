@@ -46,6 +46,7 @@ internal sealed class FrontActions(
             "cancel" => ("cancelled", await api.Fronts.CancelLaunchAsync(id, form.Launch, form.Version)),
             "undo" => ("undone", await api.Fronts.UndoLaunchAsync(id, form.Launch, form.Version)),
             "undoDraft" => ("changed", await api.Fronts.UndoDraftAsync(id, form.Version)),
+            "blockUp" or "blockDown" or "blockRemove" => ("changed", await SetDraftAsync(front.Draft.ToList())),
             _ => ("changed", await SetDraftAsync(ChangeSlots(front, form))),
         };
         if (!done.Ok)
@@ -68,7 +69,7 @@ internal sealed class FrontActions(
         async Task<Result<FrontReport>> SetDraftAsync(Result<List<FrontSlot>> slots) =>
             !slots.Ok ? slots.Problem
             : slots.Value.Count > Front.MaxSlots ? new Problem(text["fronts.error.full", Front.MaxSlots])
-            : await api.Fronts.SetDraftAsync(id, slots.Value, front.Blocks, form.Version);
+            : await api.Fronts.SetDraftAsync(id, slots.Value, ChangeBlocks(front, form), form.Version);
     }
 
     // The pin belongs to the article, so it is no part of the draft and ends at once.
@@ -105,6 +106,22 @@ internal sealed class FrontActions(
             && front.History.Concat(front.Planned).FirstOrDefault(launch => launch.Number == form.Launch) is { } chosen
             ? chosen.Slots.ToList()
             : new Problem(text["error.notFound"]);
+    }
+
+    private static IReadOnlyList<FrontBlock> ChangeBlocks(FrontReport front, FrontForm form)
+    {
+        if (form.Action == "discard")
+            return front.Live?.Blocks ?? [];
+        if (form.Action == "restore")
+            return front.History.Concat(front.Planned).First(launch => launch.Number == form.Launch).Blocks;
+        if (form.IsAboutSlot || front.Blocks.ElementAtOrDefault(form.From) is not { } block)
+            return front.Blocks;
+
+        var blocks = front.Blocks.ToList();
+        blocks.RemoveAt(form.From);
+        if (form.Action != "blockRemove")
+            blocks.Insert(Math.Clamp(form.From + (form.Action == "blockUp" ? -1 : 1), 0, blocks.Count), block);
+        return blocks;
     }
 
     private Result<List<FrontSlot>> EditSlot(List<FrontSlot> slots, FrontForm form)

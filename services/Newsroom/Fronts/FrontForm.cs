@@ -11,7 +11,7 @@ public sealed record FrontForm(string Action, int Version)
     /// <summary>Id of the article to add, move, edit or remove.</summary>
     public string Article { get; init; } = "";
 
-    /// <summary>Index of the article's row among the slots and the backfill; -1 if it has none.</summary>
+    /// <summary>Index of the article's row among the slots and the backfill, or of a block; else -1.</summary>
     public int From { get; init; } = -1;
 
     /// <summary>Index to which the article is moved.</summary>

@@ -101,8 +101,8 @@ internal sealed class FrontOverviews(
             Section = current is null ? null : string.Join(" / ", current.Article.Section),
         };
 
-    // Without words: the latest of the front's section or edition. Articles under embargo may wait in a slot.
-    private async Task<IReadOnlyList<ListedArticle>?> FindArticlesAsync(string id, string words)
+    /// <summary>Articles to place, also embargoed ones. Without words, the latest of the front's page.</summary>
+    public async Task<IReadOnlyList<ListedArticle>?> FindArticlesAsync(string id, string words)
     {
         var address = FrontId.GetAddress(id);
         ArticleListQuery filter =

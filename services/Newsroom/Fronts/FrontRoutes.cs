@@ -2,7 +2,6 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Newsroom.Fronts;
 
@@ -10,7 +9,7 @@ namespace Broadsheet.Newsroom.Fronts;
 internal static class FrontRoutes
 {
     public static void AddFronts(this WebApplicationBuilder builder) =>
-        builder.Services.AddScoped<FrontOverviews>().AddScoped<FrontActions>();
+        builder.Services.AddScoped<FrontOverviews>().AddScoped<FrontActions>().AddScoped<BlockForms>();
 
     public static void MapFronts(this RouteGroupBuilder pages)
     {
@@ -19,6 +18,12 @@ internal static class FrontRoutes
         fronts.MapGet("/{id}", ShowFrontAsync);
         fronts.MapPost("/{id}", ActAsync);
         fronts.MapGet("/{id}/slots/{article}", ShowSlotAsync);
+        fronts.MapGet("/{id}/block", (string id, string? source, string? key, BlockForms forms) =>
+            forms.ShowAsync(id, source, key)
+        );
+        fronts.MapPost("/{id}/block", (string id, IFormCollection fields, BlockForms forms) =>
+            forms.SubmitAsync(id, fields)
+        );
         fronts.MapGet("/{id}/preview", PreviewAsync);
     }
 
@@ -85,7 +90,7 @@ internal static class FrontRoutes
             return PageResults.Render<FrontSlotPage>(
                 new
                 {
-                    Overview = front.Value ?? CreateUnread(id, form),
+                    Overview = front.Value ?? FrontOverview.CreateUnread(id, form.Version),
                     ArticleId = form.Article,
                     Rejected = form,
                     Problem = problem,
@@ -104,22 +109,6 @@ internal static class FrontRoutes
             )
             : PageResults.Error(front.Problem);
     }
-
-    // During an outage the form comes back with what was typed, and with the version that its editor has seen.
-    private static FrontOverview CreateUnread(string id, FrontForm form) =>
-        new(
-            new()
-            {
-                Id = id,
-                Path = FrontId.GetPath(id),
-                Version = form.Version,
-                Draft = [],
-                Planned = [],
-                History = [],
-            },
-            "/" + FrontId.GetAddress(id),
-            []
-        );
 
     private static async Task<IResult> PreviewAsync(string id, int? launch, IngestionClient api, HttpResponse response)
     {
