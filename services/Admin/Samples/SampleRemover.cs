@@ -86,6 +86,8 @@ internal sealed class SampleRemover(
             report = report with { Articles = report.Articles + (sample.IsErased ? 0 : 1) };
         }
 
+        await intake.RemoveSampleBlocksAsync(cancellation);
+
         // The files go last: until then the newsroom offers the removal.
         if (await WaitForProcessesAsync(tombstones, started, cancellation) is { Count: > 0 } late)
             return report with { WaitingFor = late };

@@ -6,6 +6,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Files;
+using Broadsheet.Publication.Fronts;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -25,6 +26,9 @@ internal sealed class IntakeProgress(
         () => ReadIds(options.Value, site.Value),
         LazyThreadSafetyMode.PublicationOnly
     );
+
+    public Task RemoveSampleBlocksAsync(CancellationToken cancellation) =>
+        services.GetRequiredService<SampleFront>().RemoveAsync(cancellation);
 
     public Task<bool> WaitForArticleAsync(string id, CancellationToken cancellation) =>
         pending.WaitForArticleAsync(id, cancellation);

@@ -132,13 +132,18 @@ internal sealed class FrontStore(
                     CancellationToken.None
                 );
                 await PublishAsync(moved!);
-                await documents.RemoveAsync(front.Id, CancellationToken.None);
-                await PublishAsync(new(front.Id));
+                await RemoveAsync(front.Id);
             }
         }
 
         string GetId(IReadOnlyList<string> names, string edition) =>
             FrontId.ForSection(ArticleAddress.CreateSectionPath(names, edition, site.Value));
+    }
+
+    public async Task RemoveAsync(string id)
+    {
+        await documents.RemoveAsync(id, CancellationToken.None);
+        await PublishAsync(new(id));
     }
 
     private async Task<List<FrontDocument>> RewriteAsync(

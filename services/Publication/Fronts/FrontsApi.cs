@@ -12,7 +12,7 @@ internal static class FrontsApi
     {
         builder.Services.AddDocuments(service, FrontDocument.Schema);
         builder.Services.AddSingleton<FrontStore>().AddSingleton<FrontSlotChecker>().AddSingleton<FrontBlockChecker>();
-        builder.Services.AddSingleton<FrontReporter>().AddSingleton<FrontRequests>();
+        builder.Services.AddSingleton<FrontReporter>().AddSingleton<FrontRequests>().AddSingleton<SampleFront>();
     }
 
     public static void MapFronts(this RouteGroupBuilder api)

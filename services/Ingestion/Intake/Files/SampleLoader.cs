@@ -6,6 +6,7 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.LivePosts;
+using Broadsheet.Publication.Fronts;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -21,6 +22,7 @@ internal sealed partial class SampleLoader(
     Outbox outbox,
     PictureImporter importer,
     LivePostSender postSender,
+    SampleFront front,
     IHostApplicationLifetime lifetime,
     DataFolder data,
     IOptions<IngestionOptions> options,
@@ -59,6 +61,7 @@ internal sealed partial class SampleLoader(
                     await File.WriteAllBytesAsync(unfinished, [], stopping);
                 }
                 var began = new DateTimeOffset(File.GetLastWriteTimeUtc(unfinished)).TruncateToMilliseconds();
+                await front.AddAsync(began, stopping);
                 await LoadAsync(Path.Combine(AppContext.BaseDirectory, folder), began, stopping);
                 File.Delete(unfinished);
                 return;

@@ -36,4 +36,7 @@ public interface IIntake
     /// <summary>The ids of the sample articles; null while they are being loaded.</summary>
     /// <param name="isRemoval">Whether to abandon a loading that was interrupted. Otherwise it is never null.</param>
     IReadOnlyList<string>? ListSamples(bool isRemoval);
+
+    /// <summary>Takes the samples' blocks off the home page, unless somebody has arranged them.</summary>
+    Task RemoveSampleBlocksAsync(CancellationToken cancellation);
 }
