@@ -541,6 +541,28 @@ public abstract class ReadModelTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Adjacent_articles_follow_the_order_of_the_list_also_at_equal_times()
+    {
+        var all = Enumerable
+            .Range(0, 7)
+            .Select(number => Article(number) with { FirstPublished = Noon.AddDays(-number / 3) })
+            .ToList();
+        foreach (var article in all)
+            await AddVersionAsync(article);
+        await AddVersionAsync(Article(8, section: "Sport"));
+        await AddVersionAsync(Article(9, status: ArticleStatus.Withdrawn));
+
+        var ids = all.ConvertAll(article => article.Id);
+        foreach (var (index, article) in all.Index())
+        {
+            var older = await model.ListAdjacentAsync("news", article, isNewer: false, 2, None);
+            var newer = await model.ListAdjacentAsync("news", article, isNewer: true, 2, None);
+            Assert.Equal(ids.Skip(index + 1).Take(2), older.Select(one => one.Id));
+            Assert.Equal(ids.Take(index).Reverse().Take(2), newer.Select(one => one.Id));
+        }
+    }
+
+    [Fact]
     public async Task Home_content_has_the_sections_and_the_start_of_each_requested_list()
     {
         for (var number = 1; number <= 9; number++)
