@@ -4,7 +4,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Site.Legal;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
-using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Account;
 
@@ -15,7 +14,8 @@ namespace Broadsheet.Audience.Account;
 internal sealed class CancellationForms(
     Visitor visitor,
     Billing billing,
-    StripeLedger ledger,
+    MemberStore members,
+    StripeSync sync,
     CancellationMailer mailer,
     SignUpLimits limits,
     TimeProvider time
@@ -45,48 +45,53 @@ internal sealed class CancellationForms(
         if (!await limits.AllowsStripeVisitAsync(member.Id))
             return await visitor.ShowAsync(AccountStep.Cancel, AccountNotice.TooMany);
 
-        var outcome = await billing.RunAsync(member.Id, lease => EndAsync(lease, paid), default);
+        var cancellation = await EndOrQueueAsync(member.Id, CreateRequest(member, paid));
         await visitor.ReloadAsync();
-        if (!outcome.Ok)
-        {
-            var isLasting =
-                outcome.Problem == NotCancellable
-                || outcome.Problem.RemoteStatus is StatusCodes.Status400BadRequest or StatusCodes.Status403Forbidden;
-            return await visitor.ShowAsync(
-                AccountStep.Cancel,
-                isLasting ? AccountNotice.CannotCancel : AccountNotice.TryLater
-            );
-        }
+        if (cancellation is null)
+            return await visitor.ShowAsync(AccountStep.Cancel, AccountNotice.CannotCancel);
 
-        var isSent = await mailer.TrySendAsync(visitor.Reader!.Email!, visitor.Visit.Language, outcome.Value);
+        var isSent = await mailer.TrySendAsync(visitor.Reader!.Email!, visitor.Visit.Language, cancellation);
         var view = visitor.CreateView(
             AccountStep.Cancel,
             isSent ? AccountNotice.Cancelled : AccountNotice.CancelledUnsent
         );
-        return await visitor.ShowAsync(view with { Cancellation = outcome.Value });
+        return await visitor.ShowAsync(view with { Cancellation = cancellation });
     }
 
-    private async Task<Result<Cancellation>> EndAsync(RecordLease<Member> lease, PaidSubscription paid)
+    // A repetition keeps the time of the first request.
+    private Cancellation CreateRequest(Member member, PaidSubscription paid)
     {
-        var end = await ledger.StopRenewalAsync(paid.Customer ?? lease.Record.CustomerId!, paid.Id, lease.Token);
-        if (end is null)
-            return NotCancellable;
-
-        var cancellation = lease.Record.Cancellations.FirstOrDefault(known =>
-            known.SubscriptionId == paid.Id && known.End == end
+        var request = member.Cancellations.LastOrDefault(known =>
+            known.SubscriptionId == paid.Id && (known.IsPending || known.End == paid.CancelAt)
         );
-        if (cancellation is null)
-        {
-            cancellation = new(paid.Id, paid.Tier, time.Now(), end.Value);
-            await lease.ChangeAsync(known =>
-                known with
-                {
-                    Cancellations = [.. known.Cancellations, cancellation],
-                    Changed = time.Now(),
-                }
-            );
-        }
-        await billing.FetchAsync(lease);
-        return cancellation;
+        request ??= new(paid.Id, paid.Tier, time.Now(), paid.PeriodEnd);
+        return request with { Customer = paid.Customer ?? member.CustomerId! };
+    }
+
+    private async Task<Cancellation?> EndOrQueueAsync(string memberId, Cancellation request)
+    {
+        var outcome = await billing.RunAsync<Cancellation>(
+            memberId,
+            async lease =>
+            {
+                if (await billing.EndAsync(lease, request) is not { } done)
+                    return NotCancellable;
+                request = done;
+                await billing.FetchAsync(lease);
+                return done;
+            },
+            default
+        );
+        if (outcome.Ok)
+            return outcome.Value;
+        // One that the site has already confirmed stays, and waits for the staff.
+        if (outcome.Problem == NotCancellable && !request.IsPending)
+            return null;
+
+        var pending = request with { IsPending = true };
+        if (await members.ChangeAsync(memberId, known => known.RecordCancellation(pending)) is null)
+            return null;
+        await sync.QueueAsync(pending.Customer);
+        return pending;
     }
 }

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Site.Legal;
+using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Account;
@@ -25,19 +26,28 @@ internal sealed class CheckoutTerms(
 
     private bool IsRequired => LegalSettings.Record.Read(records).RequiresConsent;
 
-    /// <summary>The box sends its wording, so the record never has a text that the reader has not seen.</summary>
-    public bool LacksConsent(string? accepted) => IsRequired && accepted != pages.GetText(Language, "legalConsent");
+    // Read once for a request, so that the record names the terms that were checked.
+    private LegalPages Legal => field ??= LegalPages.Resolve(records, Language);
 
-    /// <summary>Records the consent of an order that has passed <see cref="LacksConsent"/>.</summary>
+    /// <summary>The box sends its wording, so the record never has a text that the reader has not seen.</summary>
+    public AccountNotice? FindRefusal(string? accepted)
+    {
+        if (!IsRequired)
+            return null;
+        if (!Legal.HasReadableTerms(records))
+            return AccountNotice.TermsMissing;
+        return accepted == pages.GetText(Language, "legalConsent") ? null : AccountNotice.ConsentNeeded;
+    }
+
+    /// <summary>Records the consent of an order that has passed <see cref="FindRefusal"/>.</summary>
     public async Task<CheckoutOrder> RecordAsync(CheckoutOrder order, string? accepted)
     {
-        var legal = LegalPages.Resolve(records, Language);
-        order = order with { SmallPrint = WriteSmallPrint(legal) };
-        if (!IsRequired || accepted is null)
+        order = order with { SmallPrint = WriteSmallPrint(Legal) };
+        if (!IsRequired || accepted is null || Legal.Terms is not { } terms)
             return order;
 
-        var url = legal.Terms?.GetAbsoluteUrl(site.Value);
-        var consent = new TermsConsent(time.Now(), accepted, order.Plan?.Id, url, legal.Terms?.Updated);
+        var url = terms.GetAbsoluteUrl(site.Value);
+        var consent = new TermsConsent(time.Now(), accepted, order.Plan?.Id, url, terms.Updated);
         if (visitor.Member is { } member)
             await members.ChangeAsync(member.Id, known => known.Accept(consent));
         return order with { Consent = consent };

@@ -41,7 +41,7 @@ internal sealed class JoinForms(
         OrderAsync(
             MemberPlan.Find(site.Value.Tiers, $"{form["tier"]}.{form["interval"]}"),
             form.ContainsKey("confirmed"),
-            form["terms"]
+            form.ContainsKey("asked") ? form["terms"].ToString() : form["terms"].FirstOrDefault()
         );
 
     private async Task<IResult> OrderAsync(MemberPlan? plan, bool isConfirmed, string? accepted)
@@ -66,12 +66,14 @@ internal sealed class JoinForms(
         }
         var offers = (visitor.Visit with { Plan = null }).GetUrl(AccountPaths.Join);
         var order = new CheckoutOrder(plan.Tier.Name, plan, plan.Price, plan.Interval, payments.PaidPath, offers);
-        return await payments.CheckOutAsync(order with { IsConfirmed = isConfirmed }, accepted, RejectAsync);
+        return await payments.CheckOutAsync(order with { IsConfirmed = isConfirmed }, accepted, notice =>
+            RejectAsync(notice, wasAsked: accepted is not null)
+        );
     }
 
-    // The page of the chosen plan asks for consent. Most readers have not seen it yet, so this is no error.
-    private async Task<IResult> RejectAsync(AccountNotice notice) =>
-        notice == AccountNotice.ConsentNeeded
+    // The page of the chosen plan asks for consent. Until the reader has seen it, its lack is no error.
+    private async Task<IResult> RejectAsync(AccountNotice notice, bool wasAsked) =>
+        notice == AccountNotice.ConsentNeeded && !wasAsked
             ? visitor.Redirect(AccountPaths.Join)
             : await visitor.ShowAsync(AccountStep.Join, notice);
 

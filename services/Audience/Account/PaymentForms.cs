@@ -71,7 +71,12 @@ internal sealed class PaymentForms(
                 await stripe.FindCustomerAsync(customer, limit) is null
                     ? new SaleOutcome(null, AccountNotice.NoPayments)
                     : new SaleOutcome(
-                        await stripePages.CreatePortalAsync(customer, Visit.GetUrl(AccountPaths.Return), limit)
+                        await stripePages.CreatePortalAsync(
+                            customer,
+                            Visit.GetUrl(AccountPaths.Return),
+                            Visit.Language,
+                            limit
+                        )
                     ),
             default
         );
@@ -103,11 +108,11 @@ internal sealed class PaymentForms(
         Func<AccountNotice, Task<IResult>> reject
     )
     {
-        if (terms.LacksConsent(accepted))
-            return await reject(AccountNotice.ConsentNeeded);
+        if (terms.FindRefusal(accepted) is { } notice)
+            return await reject(notice);
         if (!await limits.AllowsCheckoutAsync(visitor.Context.Connection.RemoteIpAddress))
             return await reject(AccountNotice.TooMany);
-        order = await terms.RecordAsync(order, accepted);
+        order = await terms.RecordAsync(order with { Language = Visit.Language }, accepted);
         var outcome = order.Interval is null
             ? await stripe.TryAsync<SaleOutcome>(
                 async limit => new SaleOutcome(

@@ -3,6 +3,7 @@ using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -17,6 +18,7 @@ internal sealed class Visitor(
     ReaderSessions sessions,
     MemberStore members,
     AccountPages pages,
+    Mailer mailer,
     StripeApi stripe,
     IOptions<StripeOptions> options,
     RenderingServiceClient rendering,
@@ -84,6 +86,7 @@ internal sealed class Visitor(
         {
             Visit = Visit,
             Member = Member is null ? null : members.Report(Member, Reader!),
+            LacksMail = !mailer.ReachesReaders,
             TakesPayments = stripe.IsConfigured,
             HasSubscribed = Member?.HasSubscribed == true,
             Membership = Member?.FindMembership(time.Now()),
@@ -123,6 +126,7 @@ internal sealed class Visitor(
                 or AccountNotice.Unmatched
                 or AccountNotice.NoPayments
                 or AccountNotice.NoMail
+                or AccountNotice.TermsMissing
                 or AccountNotice.NoticeGone
                 or AccountNotice.EndsEarlier => StatusCodes.Status409Conflict,
                 AccountNotice.TooMany or AccountNotice.TooManyToday or AccountNotice.GiftLimit =>

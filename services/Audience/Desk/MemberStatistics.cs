@@ -22,6 +22,8 @@ internal sealed class MemberStatistics(
 {
     protected override long Writes => records.Writes + donations.Writes + unlinked.Writes;
 
+    protected override string Scope => stripe.Keys.Mode ?? "";
+
     public async Task<MemberOverview> ReadOverviewAsync(CancellationToken cancellation)
     {
         var totals = await ReadAsync(cancellation);
@@ -52,7 +54,9 @@ internal sealed class MemberStatistics(
                 paid is { Status: "active", CancelAt: null, IsCollectionPaused: false } && paid.GetEnd() > now
             )
             .ToLookup(paid => paid.Tier is not null, paid => (paid.Price, paid.PeriodsPerYear / 12));
-        var given = await donations.ScanAsync(cancellation);
+        var isTestMode = stripe.Keys.Mode == "test";
+        var recorded = await donations.ScanAsync(cancellation);
+        var given = recorded.Where(one => isTestMode || !one.IsTest).ToList();
         var withoutMember = await unlinked
             .ScanPagesAsync(cancellation)
             .SelectMany(customer => customer.Subscriptions)
@@ -68,7 +72,7 @@ internal sealed class MemberStatistics(
             Billed = supporters.Count(member => member.Subscriptions.Count > 0),
             Attention = withoutMember + supporters.Sum(member => MemberAudit.List(member, now).Count()),
         };
-        return (figures, accounts + given.Count + withoutMember);
+        return (figures, accounts + recorded.Count + withoutMember);
     }
 
     private static List<Money> Sum(IEnumerable<(Money Money, double Weight)> amounts) =>

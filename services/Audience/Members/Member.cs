@@ -173,6 +173,15 @@ internal sealed record Member : ExtensibleRecord, IDocument
         return this with { TermsConsents = [.. TermsConsents, consent] };
     }
 
+    /// <summary>Adds a cancellation, or replaces its earlier state.</summary>
+    public Member RecordCancellation(Cancellation cancellation)
+    {
+        var others = Cancellations.Where(known =>
+            known.SubscriptionId != cancellation.SubscriptionId || known.Time != cancellation.Time
+        );
+        return this with { Cancellations = [.. others, cancellation] };
+    }
+
     public Member Link(string customerId)
     {
         if (ListCustomers().Contains(customerId))

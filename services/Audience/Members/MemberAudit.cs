@@ -7,6 +7,7 @@ internal static class MemberAudit
 {
     public static IEnumerable<Discrepancy> List(Member member, DateTimeOffset now) =>
         ListOfSubscriptions(member, now)
+            .Concat(ListOfCancellations(member))
             .Concat(member.Findings.Where(finding => IsOpen(finding, member)).Select(Classify))
             .Where(found => !member.Dismissed.Contains(found.GetKey()));
 
@@ -41,6 +42,20 @@ internal static class MemberAudit
                     Tier = paid.ListGrants().MaxBy(grant => grant.End)?.Tier ?? paid.Tier,
                     Until = paid.ListGrants().Max(grant => grant.End),
                 };
+        }
+    }
+
+    private static IEnumerable<Discrepancy> ListOfCancellations(Member member)
+    {
+        foreach (var cancellation in member.Cancellations.Where(known => known.IsPending || known.IsLate))
+        {
+            var kind = cancellation.IsPending ? DiscrepancyKind.CancellationPending : DiscrepancyKind.CancellationLate;
+            yield return new(kind, cancellation.Customer)
+            {
+                Subscription = cancellation.SubscriptionId,
+                Tier = cancellation.Tier,
+                Until = cancellation.End,
+            };
         }
     }
 

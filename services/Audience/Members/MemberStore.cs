@@ -74,6 +74,8 @@ internal sealed class MemberStore(
         )
         {
             StripeCustomers = member.ListCustomers(),
+            TermsConsents = member.TermsConsents,
+            Cancellations = member.Cancellations,
         };
 
     public async Task<MemberReport?> ReportAsync(Member? member) =>

@@ -1,8 +1,10 @@
+using System.Net;
 using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Legal;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
@@ -12,7 +14,7 @@ namespace Broadsheet.Audience.Payments;
 /// Keeps a member in step with Stripe. All work holds the member's lease, so an older response never replaces a newer
 /// one, and two tabs make one customer and one subscription.
 /// </summary>
-internal sealed class Billing(
+internal sealed partial class Billing(
     DocumentCollection<Member> records,
     DocumentCollection<Marker> markers,
     MemberStore members,
@@ -52,6 +54,7 @@ internal sealed class Billing(
                 await FetchAsync(lease);
                 if (await hold.IsOnAsync(lease.Token))
                     return lease.Record;
+                await EndPendingAsync(lease);
                 // The membership may have come from an import while the reader was at the checkout.
                 if (before is null && lease.Record.FindMembership(time.Now()) is not null)
                     foreach (var id in lease.Record.ListCustomers())
@@ -121,6 +124,32 @@ internal sealed class Billing(
         );
     }
 
+    /// <summary>Carries out a member's cancellation and records it. Null if only a person can do that.</summary>
+    public async Task<Cancellation?> EndAsync(RecordLease<Member> lease, Cancellation request)
+    {
+        DateTimeOffset? end;
+        try
+        {
+            end = await ledger.StopRenewalAsync(request.Customer, request.SubscriptionId, lease.Token);
+        }
+        catch (Stripe.StripeException rejection) when (rejection.HttpStatusCode == HttpStatusCode.BadRequest)
+        {
+            Log.Rejected(logger, rejection.StripeError?.Code);
+            return null;
+        }
+        if (end is null)
+            return null;
+
+        var done = request with
+        {
+            End = end.Value,
+            IsPending = false,
+            IsLate = request.IsLate || (request.IsPending && end > request.End),
+        };
+        await lease.ChangeAsync(known => known.RecordCancellation(done) with { Changed = time.Now() });
+        return done;
+    }
+
     /// <summary>Runs requests to Stripe under a member's lease.</summary>
     public Task<Result<T>> RunAsync<T>(
         string memberId,
@@ -143,6 +172,13 @@ internal sealed class Billing(
             },
             stopping
         );
+
+    private async Task EndPendingAsync(RecordLease<Member> lease)
+    {
+        foreach (var pending in lease.Record.Cancellations.Where(known => known.IsPending))
+            if (await EndAsync(lease, pending) is not null)
+                await FetchAsync(lease);
+    }
 
     private bool NeedsStripe(Member member) =>
         member.CustomerId is not null
@@ -180,5 +216,11 @@ internal sealed class Billing(
         foreach (var id in customers)
             await stripe.ChangeAddressAsync(id, reader.Email!, lease.Token);
         await lease.ChangeAsync(known => known with { HasNewAddress = customers is [] || known.ReaderId != reader.Id });
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Stripe rejected a member's cancellation: {Code}")]
+        public static partial void Rejected(ILogger logger, string? code);
     }
 }

@@ -1,4 +1,4 @@
-using Broadsheet.Audience.Members;
+using Broadsheet.Site.Legal;
 using Broadsheet.Site.Members;
 
 namespace Broadsheet.Audience.Payments;
@@ -27,4 +27,7 @@ internal sealed record CheckoutOrder(
 
     /// <summary>The reader's consent to the terms; null if the site asks for none.</summary>
     public TermsConsent? Consent { get; init; }
+
+    /// <summary>Language of the edition in which the reader orders.</summary>
+    public string? Language { get; init; }
 }

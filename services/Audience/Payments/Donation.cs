@@ -26,4 +26,7 @@ internal sealed record Donation(string Id, Money Kept, DateTimeOffset Time) : Ex
 
     /// <summary>The state of its dispute, if this release does not know it.</summary>
     public string? UnknownState { get; init; }
+
+    /// <summary>Whether it was made in Stripe's test mode. Release 0.5 did not record that.</summary>
+    public bool IsTest { get; init; }
 }

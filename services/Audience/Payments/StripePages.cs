@@ -28,6 +28,7 @@ internal sealed class StripePages(StripeApi stripe, StripeCatalog catalog, IOpti
             // New accounts have it on, which makes Stripe the seller and rejects a product without a tax code.
             ManagedPayments = new() { Enabled = false },
             Metadata = metadata,
+            Locale = StripeLocales.Choose(order.Language),
             SuccessUrl = site.Value.AddressOf(order.SuccessPath),
             CancelUrl = site.Value.AddressOf(order.CancelPath),
         };
@@ -65,13 +66,19 @@ internal sealed class StripePages(StripeApi stripe, StripeCatalog catalog, IOpti
     }
 
     /// <summary>Returns the URL of the page on which a customer cancels, or changes the payment method.</summary>
-    public async Task<string> CreatePortalAsync(string customerId, string returnPath, CancellationToken cancellation)
+    public async Task<string> CreatePortalAsync(
+        string customerId,
+        string returnPath,
+        string language,
+        CancellationToken cancellation
+    )
     {
         var options = new Portal.SessionCreateOptions
         {
             Customer = customerId,
             Configuration = await catalog.EnsurePortalAsync(null, cancellation),
             ReturnUrl = site.Value.AddressOf(returnPath),
+            Locale = StripeLocales.Choose(language),
         };
         return (await stripe.V1.BillingPortal.Sessions.CreateAsync(options, cancellationToken: cancellation)).Url;
     }
@@ -98,6 +105,7 @@ internal sealed class StripePages(StripeApi stripe, StripeCatalog catalog, IOpti
             Customer = subscription.CustomerId,
             Configuration = await catalog.EnsurePortalAsync(price, cancellation),
             ReturnUrl = site.Value.AddressOf(order.CancelPath),
+            Locale = StripeLocales.Choose(order.Language),
             FlowData = new()
             {
                 Type = "subscription_update_confirm",

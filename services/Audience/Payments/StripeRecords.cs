@@ -139,7 +139,10 @@ internal static class StripeRecords
         if (!IsOwn(payment, site) || payment is not { Status: "succeeded", LatestCharge: { } charge })
             return null;
         var kept = isDisputed ? 0 : payment.AmountReceived - charge.AmountRefunded;
-        return new(payment.Id, new(kept, payment.Currency.ToUpperInvariant()), ToTime(payment.Created));
+        return new(payment.Id, new(kept, payment.Currency.ToUpperInvariant()), ToTime(payment.Created))
+        {
+            IsTest = !payment.Livemode,
+        };
     }
 
     private static string GetProductId(string host, string tier) => $"{ProductPrefix}_{Secrets.Hash(host)[..8]}_{tier}";

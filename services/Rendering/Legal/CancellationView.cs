@@ -11,7 +11,17 @@ namespace Broadsheet.Rendering.Legal;
 /// <summary>The page on which a member cancels, and the receipt that both the page and the mail show.</summary>
 internal sealed class CancellationView(SiteOptions site, UiStrings strings)
 {
-    public SafeHtml Render(AccountView view)
+    /// <summary>The text that replaces the day of renewal while a cancellation waits; otherwise null.</summary>
+    public static string? DescribePending(MemberReport member, PaidSubscription paid, UiStrings strings)
+    {
+        var pending = member.Cancellations.FirstOrDefault(known => known.IsPending && known.SubscriptionId == paid.Id);
+        if (pending is null)
+            return null;
+        var received = strings.FormatDayAndTime(pending.Time);
+        return strings.Texts["cancelReceived"].Replace("{date}", received, StringComparison.Ordinal);
+    }
+
+    public SafeHtml Render(AccountView view, SafeHtml otherWay)
     {
         var visit = new AccountVisit(view.Language);
         var prices = new PriceText(strings, view.Language);
@@ -21,7 +31,8 @@ internal sealed class CancellationView(SiteOptions site, UiStrings strings)
             paid.Id,
             Name = GetName(paid.Tier),
             Price = prices.RenderPrice(paid.Price, paid.PeriodsPerYear),
-            Term = DescribeTerm(paid),
+            Term = DescribePending(view.Member, paid, strings) ?? DescribeTerm(paid),
+            HasButton = !view.LacksMail || !paid.IsInLastPeriod(),
             Button = strings.Texts[paid.IsInLastPeriod() ? "cancelResend" : "cancelNow"],
         });
         return Component.Render(
@@ -32,7 +43,10 @@ internal sealed class CancellationView(SiteOptions site, UiStrings strings)
                 view.Member.Email,
                 Subscriptions = subscriptions.ToList(),
                 Receipt = SafeHtml.If(view.Cancellation is not null, () => RenderReceipt(view.Cancellation!)),
-                UnsentId = view.Notice == AccountNotice.CancelledUnsent ? view.Cancellation?.SubscriptionId : null,
+                otherWay,
+                UnsentId = view is { Notice: AccountNotice.CancelledUnsent, LacksMail: false }
+                    ? view.Cancellation?.SubscriptionId
+                    : null,
                 Action = visit.GetUrl(AccountPaths.Cancel),
                 SignOutUrl = (visit with { Next = AccountPaths.CancelErrand }).GetUrl(AccountPaths.SignOut),
             }
@@ -47,6 +61,7 @@ internal sealed class CancellationView(SiteOptions site, UiStrings strings)
             {
                 Name = GetName(cancellation.Tier),
                 Received = strings.FormatDayAndTime(cancellation.Time),
+                cancellation.IsPending,
                 LastDay = strings.FormatDay(cancellation.End),
             }
         );

@@ -37,7 +37,26 @@ internal static class LegalView
         Component.Render(
             "legal-consent",
             context.Strings,
-            new { IsRequired = RequiresConsent(context), Links = RenderTerms(context) }
+            new
+            {
+                IsRequired = RequiresConsent(context) && context.Legal.HasReadableTerms(context.Records),
+                Links = RenderTerms(context),
+            }
+        );
+
+    /// <summary>The way to cancel that needs no mail. Pages always name it, since a relay may fail unnoticed.</summary>
+    public static SafeHtml RenderCancelContact(PageContext context) =>
+        Component.Render(
+            "cancel-contact",
+            context.Strings,
+            new
+            {
+                Address = (context.Legal.PostalAddress ?? "").Split(
+                    ['\r', '\n'],
+                    StringSplitOptions.RemoveEmptyEntries
+                ),
+                Imprint = RenderLinks(context.Strings, context.Legal.Imprint),
+            }
         );
 
     public static bool RequiresConsent(PageContext context) =>

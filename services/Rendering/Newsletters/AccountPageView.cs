@@ -92,6 +92,7 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             AccountNotice.Cancelled => Strings.Texts["cancelled"],
             AccountNotice.CancelledUnsent => Strings.Texts["cancelledUnsent"],
             AccountNotice.CannotCancel => Strings.Texts["cannotCancel"],
+            AccountNotice.TermsMissing => Strings.Texts["termsMissing"],
             AccountNotice.NoticeGone => Strings.NoticeGone,
             AccountNotice.EndsEarlier => Strings.EndsEarlier,
             _ => Strings.MissingText,

@@ -45,7 +45,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             AccountStep.Code => (Strings.SignIn, MentionComment(RenderCode(Strings.SignIn))),
             AccountStep.Me => (Strings.Account, RenderAccount(view.Member!, renderChoices)),
             AccountStep.Join => (offer.Title, offer.Render()),
-            AccountStep.Cancel => (CancelTitle, new CancellationView(context.Site, Strings).Render(view)),
+            AccountStep.Cancel => (CancelTitle, RenderCancellation()),
             AccountStep.Gift => (Strings.GiveArticle, RenderGiftOffer()),
             AccountStep.Donate => (
                 Strings.Donate,
@@ -58,6 +58,9 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
         Component.Render("account-link", new { url, label });
 
     private SafeHtml MentionComment(SafeHtml form) => SafeHtml.Join([CommentLinks.RenderKept(Visit, Strings), form]);
+
+    private SafeHtml RenderCancellation() =>
+        new CancellationView(context.Site, Strings).Render(view, LegalView.RenderCancelContact(context));
 
     private SafeHtml RenderWayHome() => RenderLink(context.Edition.Home, Strings.Home);
 
@@ -82,6 +85,9 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             {
                 Choice = offer.RenderChoice(),
                 IsCancelling,
+                view.LacksMail,
+                IsExplained = view.Notice == AccountNotice.NoMail,
+                OtherWay = SafeHtml.If(IsCancelling, () => LegalView.RenderCancelContact(context)),
                 Privacy = LegalView.RenderPrivacy(context, Strings),
                 Form = RenderAddressForm(AccountPaths.SignIn, button),
             }
@@ -158,7 +164,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
             foreach (var paid in byCustomer[customer])
                 yield return RenderTier(
                     paid.Tier,
-                    DescribeTerm(paid),
+                    CancellationView.DescribePending(member, paid, Strings) ?? DescribeTerm(paid),
                     prices.RenderPrice(paid.Price, paid.PeriodsPerYear)
                 );
             if (view.TakesPayments)

@@ -40,8 +40,12 @@ public sealed class Mailer(
     /// <summary>Host and port of the relay; null if mail is written to files.</summary>
     public string? Relay => Relays.Choose(isBulk: false)?.ToString();
 
-    /// <summary>Whether pages may promise a mail. The folder serves only local trials.</summary>
-    public bool ReachesReaders => Relay is not null || !PrivateNetworks.IsPublicHost(new(site.Value.Address));
+    /// <summary>
+    /// Whether pages may promise a mail. The folder serves only local trials, and a restored relay needs its password.
+    /// </summary>
+    public bool ReachesReaders =>
+        Relays.Saved is not { Secrets: null }
+        && (Relay is not null || !PrivateNetworks.IsPublicHost(new(site.Value.Address)));
 
     /// <summary>The signing key; null if the site has none.</summary>
     public DkimKey? Dkim { get; } =

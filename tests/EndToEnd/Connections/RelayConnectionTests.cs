@@ -1,3 +1,4 @@
+using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Members;
@@ -97,6 +98,12 @@ public sealed class RelayConnectionTests
         (string, string)[] fields = [("email", "ada@readers.example"), ("newsletter", letter.Id)];
         Assert.Contains("Check your inbox", (await reader.SendFormAsync("/_account", fields)).Page);
 
+        var main = new { imprint = "/who", postalAddress = "1 Quay Road\nKiel" };
+        await ApiCall.SendAsync(site, "PATCH /api/legal/settings", new { main });
+        await TestThread.ConfigureAsync(site);
+        var thread = await TestThread.PublishAsync(site);
+        Assert.Contains("We will send you a code", await reader.GetPageAsync("/_account/sign-in"));
+
         site.Settings["Site__Address"] = site.Settings["Site__MovedTo"] = "http://paper.example";
         await site.RestartAsync();
         using var visitor = new NewsroomClient(site.Address);
@@ -106,19 +113,27 @@ public sealed class RelayConnectionTests
 
         foreach (var form in new[] { "/_account", "/_account/sign-in" })
             Assert.Contains("cannot send e-mail yet", (await visitor.SendFormAsync(form, fields)).Page);
+        const string Cancel = "/_account/sign-in?next=cancel";
+        foreach (var path in new[] { "/", "/_account", "/_account/sign-in", Cancel, thread.Url })
+            Assert.DoesNotMatch("(?i)send (you|me)", await visitor.GetPageAsync(path));
+        Assert.Matches(
+            "(?s)cannot send e-mail.*writing to us.*1 Quay Road.*/who.*</main>",
+            await visitor.GetPageAsync(Cancel)
+        );
     }
 
     [Fact, Trait("level", "all")]
     public async Task Both_Audience_processes_use_a_changed_relay()
     {
-        await using var site = new DistributedSite { NewsroomProcesses = 1, AudienceProcesses = 1 };
+        await using var site = new DistributedSite { NewsroomProcesses = 1, AudienceProcesses = 2 };
         await site.InitializeAsync();
-        var other = await site.StartInstanceAsync("audience");
-        Uri[] gateways =
-        [
-            site.Address,
-            await site.StartGatewayWithAsync(("Services__audience", site.GetAddress(other).ToString())),
-        ];
+        var gateways = await Task.WhenAll(
+            site.GetRunning("audience")
+                .Select(process =>
+                    site.StartGatewayWithAsync(("Services__audience", site.GetAddress(process).ToString()))
+                )
+        );
+        Assert.Equal(2, site.GetRunning("audience").Select(site.GetAddress).Distinct().Count());
         await MemberSite.AddOffersAsync(site);
         using var owner = await NewsroomClient.CreateAsync(site, "administrator");
 
@@ -131,8 +146,6 @@ public sealed class RelayConnectionTests
                 using var reader = new NewsroomClient(gateway);
                 await site.ExpectAsync("a code through the new relay", async () =>
                 {
-                    // Quicker attempts would use up the limit for codes.
-                    await Task.Delay(TimeSpan.FromSeconds(4));
                     var email = $"{Guid.NewGuid():N}@readers.example";
                     await reader.SendFormAsync("/_account/sign-in", ("email", email));
                     return relay.ListTo(email).Count == 1;

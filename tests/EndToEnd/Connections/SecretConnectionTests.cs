@@ -1,9 +1,13 @@
 using System.IO.Compression;
+using System.Net;
 using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using MassTransit;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Connections;
@@ -62,8 +66,12 @@ public sealed class SecretConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task No_page_log_export_or_backup_has_a_secret_and_a_restored_site_asks_for_them()
+    public async Task No_page_event_log_export_or_backup_has_a_secret_and_a_restored_site_asks_for_them()
     {
+        var recorder = new EventRecorder();
+        using var recording = ((HostedProgram)site.Server)
+            .Services.GetRequiredService<IBus>()
+            .ConnectPublishObserver(recorder);
         using var letter = await TestNewsletter.CreateAsync(site);
         List<string> seen =
         [
@@ -81,6 +89,9 @@ public sealed class SecretConnectionTests : IAsyncLifetime
             seen.Add(await owner.GetPageAsync("/newsroom/" + page));
         seen.AddRange([await site.Operator.GetStringAsync("/api/status"), site.Server.Output, await ExportAsync()]);
         seen.AddRange(relay.Messages.Select(mail => mail.TextBody!));
+        await site.SettleAsync();
+        Assert.Contains(recorder.Events, message => message.Contains(letter.Id));
+        seen.AddRange(recorder.Events);
         var backup = string.Concat(
             Directory
                 .GetFiles(folder, "*.gz", SearchOption.AllDirectories)
@@ -98,7 +109,8 @@ public sealed class SecretConnectionTests : IAsyncLifetime
         await restored.InitializeAsync();
         Assert.Equal(0, (await CommandLine.RunAsync(restored, "restore", folder)).ExitCode);
         using var heir = await NewsroomClient.CreateAsync(restored, "administrator");
-        await heir.SendFormAsync("/_account", ("email", "bo@readers.example"), ("newsletter", letter.Id));
+        (string, string)[] signUp = [("email", "bo@readers.example"), ("newsletter", letter.Id)];
+        Assert.Contains("cannot send e-mail", (await heir.SendFormAsync("/_account", signUp)).Page);
         await restored.AdvanceAsync(TimeSpan.FromMinutes(1));
 
         Assert.Empty(relay.ListTo("bo@readers.example"));
@@ -108,10 +120,57 @@ public sealed class SecretConnectionTests : IAsyncLifetime
             502,
             (await ApiCall.SendAsync(restored, $"DELETE /api/members/{(await payer.ReadAsync())["id"]}")).Status
         );
+        await heir.ChangeStripeAsync("key", FakeStripe.Key);
+        await restored.AdvanceAsync(TimeSpan.FromMinutes(1));
+        Assert.Empty(relay.ListTo(heir.Email));
         await heir.ConnectAsync(relay);
+        Assert.Contains("Check your inbox", (await heir.SendFormAsync("/_account", signUp)).Page);
         await CommandLine.RunAsync(restored, "restore", folder, "--continue");
         await restored.AdvanceAsync(TimeSpan.FromMinutes(30));
         Assert.Single(relay.ListTo("bo@readers.example"));
+        Assert.Contains(relay.ListTo(heir.Email), mail => mail.TextBody!.Contains("/newsroom/payments"));
+    }
+
+    [Fact]
+    public async Task A_cancellation_waits_until_Stripe_is_connected_again()
+    {
+        await owner.ConnectAsync(relay);
+        await owner.ChangeStripeAsync("key", FakeStripe.Key);
+        using var payer = await TestMember.CreateAsync(site, relay);
+        stripe.Pay(await payer.CheckOutAsync());
+        await stripe.DeliverAsync();
+        var subscription = Assert.Single(stripe.List("subscription"));
+        await owner.ChangeStripeAsync("remove", "true");
+
+        var reply = await payer.Browser.SendFormAsync(
+            "/_account/cancel",
+            ("id", FakeStripeObjects.GetId(subscription))
+        );
+        Assert.Contains("We have recorded your cancellation", reply.Page);
+        Assert.Contains("not yet at Stripe", await owner.GetPageAsync("/newsroom/members/attention"));
+        await owner.ChangeStripeAsync("key", FakeStripe.Key);
+        await site.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        Assert.True((bool)subscription["cancel_at_period_end"]!);
+    }
+
+    [Fact]
+    public async Task Only_real_donations_count_with_a_live_key()
+    {
+        await owner.ChangeStripeAsync("key", FakeStripe.Key);
+        stripe.Pay(await owner.SubmitAsync("/_account/donate", ("amount", "20")));
+        Assert.Single(stripe.List("payment_intent"))["livemode"] = true;
+        stripe.Pay(await owner.SubmitAsync("/_account/donate", ("amount", "7")));
+        await stripe.DeliverAsync();
+        Assert.Contains("€27", WebUtility.HtmlDecode(await owner.GetPageAsync("/newsroom/members")));
+
+        stripe.Configure(site.Settings);
+        site.Settings["Stripe__SecretKey"] = "sk_live_fake";
+        await site.RestartAsync();
+
+        var figures = WebUtility.HtmlDecode(await owner.GetPageAsync("/newsroom/members"));
+        Assert.Contains("€20", figures);
+        Assert.DoesNotContain("€27", figures);
     }
 
     [Fact]

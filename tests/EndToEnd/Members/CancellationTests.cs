@@ -21,6 +21,7 @@ public sealed class CancellationTests(MemberSite site) : MemberTestBase(site), I
         var elsewhere = CreateReader(reader.Email);
 
         Assert.Contains(Cancel, await Site.GetTextAsync("/"));
+        Assert.DoesNotContain("creates your account", await Site.GetTextAsync("/_account/sign-in?next=cancel"));
         var page = await elsewhere.Browser.GetPageAsync(await elsewhere.SignInAsync("?next=cancel"));
         Assert.Contains("Cancel now", page);
         Assert.False(IsEnding(subscription));
@@ -53,16 +54,50 @@ public sealed class CancellationTests(MemberSite site) : MemberTestBase(site), I
                 .Replace(visitor.Email, "");
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(32, true)]
+    public async Task A_cancellation_outlasts_an_outage_of_Stripe_and_a_renewal_meanwhile_is_reported(
+        int days,
+        bool isLate
+    )
+    {
+        var reader = CreateReader();
+        var subscription = await SubscribeAsync(reader);
+        Site.Stripe.IsDown = true;
+
+        Assert.Contains("could not pass it", await CancelAsync(reader, subscription));
+        Assert.Contains("could not pass it", Site.Relay.ListTo(reader.Email)[^1].TextBody);
+        Assert.DoesNotContain("Renews on", await reader.Browser.GetPageAsync(Me));
+        var received = await ReadTimeAsync();
+        await CancelAsync(reader, subscription);
+        await Site.AdvanceAsync(TimeSpan.FromDays(days));
+        Site.Stripe.Renew();
+        using var desk = await OpenDeskAsync();
+        var memberUrl = $"{Desk}/{(await reader.ReadAsync())["id"]}";
+        Assert.Matches("(?s)Cancellation received.*not yet at Stripe", await desk.GetPageAsync(memberUrl));
+        Assert.False(IsEnding(subscription));
+        Site.Stripe.IsDown = false;
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(30));
+
+        Assert.True(IsEnding(subscription));
+        Assert.Equal(received, await ReadTimeAsync());
+        Assert.Equal(isLate, (await desk.GetPageAsync(Desk + "/attention")).Contains(reader.Email));
+        Assert.Equal(isLate, (await desk.GetPageAsync(memberUrl)).Contains("reached Stripe late"));
+
+        async Task<DateTimeOffset> ReadTimeAsync()
+        {
+            var member = JsonNode.Parse((await reader.ReadAsync()).Text)!;
+            return (DateTimeOffset)Assert.Single(member["cancellations"]!.AsArray())!["time"]!;
+        }
+    }
+
     [Fact]
-    public async Task An_outage_of_Stripe_or_the_relay_is_admitted_and_a_repetition_completes_the_cancellation()
+    public async Task An_outage_of_the_relay_is_admitted_and_a_repetition_completes_the_cancellation()
     {
         var reader = CreateReader();
         var subscription = await SubscribeAsync(reader);
 
-        Site.Stripe.IsDown = true;
-        Assert.Contains("That did not work", await CancelAsync(reader, subscription));
-        Assert.Single(Site.Relay.ListTo(reader.Email));
-        Site.Stripe.IsDown = false;
         Site.Relay.Answer("RCPT", "451 4.3.0 Try later");
         Assert.Matches("could not send.*Send confirmation again", await CancelAsync(reader, subscription));
         Assert.True(IsEnding(subscription));

@@ -1,4 +1,5 @@
 using System.Net;
+using Broadsheet.Site.Newsletters;
 using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -88,7 +89,9 @@ public sealed class LegalPageTests(MemberSite site) : MemberTestBase(site), ICla
         var question = await reader.SignInAsync("?next=join&plan=supporter.month");
         Assert.Contains(Wording, await reader.Browser.GetPageAsync(question));
         Assert.Equal(question, await reader.CheckOutAsync());
-        Assert.Equal(question, await AcceptAsync("An earlier wording"));
+        Assert.Contains("name=\"asked\"", await reader.Browser.GetPageAsync(question));
+        Assert.Contains("Please accept", await OrderAsync(reader, "asked", "true"));
+        Assert.Contains("Please accept", await OrderAsync(reader, "terms", "An earlier wording"));
         Assert.Equal(writes, Site.Stripe.Writes);
         await AcceptAsync(Wording);
         var order = Site.Stripe.GetOrder(await AcceptAsync(Wording));
@@ -97,6 +100,11 @@ public sealed class LegalPageTests(MemberSite site) : MemberTestBase(site), ICla
         var export = await reader.Browser.GetPageAsync(Me + "/export");
         Assert.Matches($"\"time\":\"[^\"]+\",\"wording\":\"{Wording}\",\"plan\":\"supporter.month\"", export);
         Assert.Equal(1, export.AsSpan().Count(Terms));
+        using var desk = await OpenDeskAsync();
+        Assert.Matches(
+            $"(?s)Terms accepted.*{Terms}.*{Wording}",
+            await desk.GetPageAsync($"{Desk}/{(await reader.ReadAsync())["id"]}")
+        );
 
         Task<string> AcceptAsync(string wording) =>
             reader.Browser.SubmitAsync(
@@ -126,6 +134,47 @@ public sealed class LegalPageTests(MemberSite site) : MemberTestBase(site), ICla
     }
 
     [Theory]
+    [InlineData("terms", "rules", "PATCH")]
+    [InlineData("terms", "conditions", "DELETE")]
+    [InlineData("termsUrl", "/contract", "PATCH")]
+    public async Task Nobody_consents_to_terms_that_cannot_be_read(string field, string target, string method)
+    {
+        var title = target.TrimStart('/');
+        await CallAsync("POST /api/site/pages", new { title, body = "Be kind" });
+        await SaveAsync((field, target), ("requiresConsent", "on"));
+        var reader = await SignInAsync();
+        Assert.StartsWith(
+            Site.Stripe.Origin,
+            await CreateReader().Browser.SubmitAsync("/_account/donate", ("amount", "5"), ("terms", Wording))
+        );
+
+        await CallAsync($"{method} /api/site/pages/{title}", new { isDraft = true });
+        var page = await OrderAsync(reader, "terms", Wording);
+
+        Assert.Contains("Our terms are not available", page);
+        Assert.DoesNotContain(Wording, page + await reader.Browser.GetPageAsync(Me + "/export"));
+    }
+
+    [Theory]
+    [InlineData("de-AT", "de")]
+    [InlineData("pt-BR", "pt-BR")]
+    [InlineData("fa", "auto")]
+    public async Task Stripe_gets_the_nearest_language_that_it_has(string language, string locale)
+    {
+        await CallAsync("PATCH /api/site/settings", new { editions = new[] { new { language } } });
+        await SaveAsync(("termsUrl", Terms));
+        var reader = await SignInAsync();
+        var query = "?language=" + language;
+
+        var checkout = await reader.CheckOutAsync("month", query);
+        Site.Stripe.Pay(checkout);
+        var change = await reader.CheckOutAsync("year", query);
+        var portal = await reader.Browser.SubmitAsync(AccountPaths.Portal + query);
+
+        Assert.All([checkout, change, portal], url => Assert.Equal(locale, Site.Stripe.GetOrder(url)["locale"]));
+    }
+
+    [Theory]
     [InlineData("privacyUrl", "publisher.example", "is not a URL")]
     [InlineData("imprintUrl", Privacy, "both a page and the URL")]
     [InlineData("requiresConsent", "on", "Choose the terms")]
@@ -151,6 +200,12 @@ public sealed class LegalPageTests(MemberSite site) : MemberTestBase(site), ICla
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
         Assert.Matches("(?s)<main.*Unter dieser Adresse ist nichts", await response.Content.ReadAsStringAsync());
         Assert.Contains("Es gibt noch keine Themen.", await Site.GetTextAsync("/de/topics"));
+    }
+
+    private static async Task<string> OrderAsync(TestMember reader, string field, string value)
+    {
+        (string, string)[] form = [("tier", "supporter"), ("interval", "month"), (field, value)];
+        return (await reader.Browser.SendFormAsync("/_account/join", form)).Page;
     }
 
     private Task AddEditionAsync() =>

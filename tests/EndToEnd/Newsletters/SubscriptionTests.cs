@@ -149,7 +149,7 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
         var manage = FindLink(Mails[^1], "manage");
 
         var export = await Visitor.GetJsonAsync(manage.Replace("manage", "export"));
-        Assert.Contains("Harbour Letter: We will send you a link", (string)export["consents"]![0]!["wording"]!);
+        Assert.Contains("Harbour Letter: Your subscription starts", (string)export["consents"]![0]!["wording"]!);
         Assert.Equal("Accepted", (string?)export["mails"]![0]!["state"]);
         Assert.Contains("is deleted", (await Visitor.SendFormAsync(manage.Replace("manage", "erase"))).Page);
 

@@ -33,4 +33,10 @@ public enum DiscrepancyKind
 
     /// <summary>Stripe reports a state that is new. This kind is never stored, since 0.5 could not read it.</summary>
     UnknownState,
+
+    /// <summary>A member has cancelled, and Stripe has yet to accept it. This kind is never stored either.</summary>
+    CancellationPending,
+
+    /// <summary>A member's cancellation reached Stripe after a renewal. This kind is never stored either.</summary>
+    CancellationLate,
 }

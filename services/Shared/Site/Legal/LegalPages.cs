@@ -34,6 +34,11 @@ public sealed record LegalPages(LegalLink? Imprint, LegalLink? Privacy, LegalLin
 
     public IEnumerable<LegalLink> ListLinks() => new[] { Imprint, Privacy, Terms }.OfType<LegalLink>();
 
+    /// <summary>Whether readers can open the terms. A typed URL counts unless it is that of a draft.</summary>
+    public bool HasReadableTerms(SiteRecords records) =>
+        Terms is not null
+        && records.Find<StaticPage>(SiteRecordKinds.Page, Terms.Url.Trim('/')) is not { IsDraft: true };
+
     private static LegalLink? FindLink(SiteRecords records, string textKey, string? target)
     {
         if (target is null)

@@ -1,3 +1,5 @@
+using Broadsheet.Site.Legal;
+
 namespace Broadsheet.Site.Members;
 
 /// <summary>A reader's account.</summary>
@@ -18,4 +20,10 @@ public sealed record MemberReport(
 {
     /// <summary>Ids of all its customers at Stripe, with <see cref="StripeCustomer"/> first.</summary>
     public IReadOnlyList<string> StripeCustomers { get; init; } = [];
+
+    /// <summary>Its acceptances of the terms.</summary>
+    public IReadOnlyList<TermsConsent> TermsConsents { get; init; } = [];
+
+    /// <summary>The cancellations that it has made on the site.</summary>
+    public IReadOnlyList<Cancellation> Cancellations { get; init; } = [];
 }

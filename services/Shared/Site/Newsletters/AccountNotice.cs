@@ -37,4 +37,5 @@ public enum AccountNotice
     Cancelled,
     CancelledUnsent,
     CannotCancel,
+    TermsMissing,
 }

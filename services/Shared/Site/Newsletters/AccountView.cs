@@ -44,6 +44,9 @@ public sealed record AccountView(AccountStep Step, string Language, AccountNotic
 
     public IReadOnlyList<GiftLink> Gifts { get; init; } = [];
 
+    /// <summary>Whether mail cannot reach readers, so that the page must not offer any.</summary>
+    public bool LacksMail { get; init; }
+
     /// <summary>Whether the site is connected to Stripe.</summary>
     public bool TakesPayments { get; init; }
 
