@@ -30,7 +30,8 @@ internal sealed class HistoryPages(
         {
             var (articleId, newest) = (current.Article.Id, current.Article.Version);
             var later = to ?? newest;
-            var earlier = from ?? await FindPreviousAsync(articleId, later);
+            var previous = await FindPreviousAsync(articleId, later);
+            var earlier = from ?? previous;
             if (Math.Min(earlier, later) < 1 || Math.Max(earlier, later) > newest)
                 return PageResults.Error(new(text["history.noVersion", newest], StatusCodes.Status404NotFound));
             var difference = api.Articles.CompareAsync(articleId, earlier, later);
@@ -43,6 +44,10 @@ internal sealed class HistoryPages(
                     new
                     {
                         Current = current,
+                        Previous = previous,
+                        Next = (await api.Articles.ListVersionsAsync(articleId, later, 1))
+                            .Value?.FirstOrDefault()
+                            ?.Version,
                         Difference = (await difference).Value,
                         Versions = versions.Select(version => version.Value!).ToArray(),
                     }
