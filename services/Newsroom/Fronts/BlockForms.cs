@@ -6,6 +6,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.People;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Newsroom.Fronts;
