@@ -1,6 +1,7 @@
 using AngleSharp.Html.Parser;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Broadsheet.Themes;
 using Xunit;
 
