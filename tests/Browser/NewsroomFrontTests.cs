@@ -134,7 +134,7 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         await page.GetByRole(AriaRole.Link, new() { Name = "Chosen stories" }).PressAsync("Enter");
         await page.GetByRole(AriaRole.Checkbox, new() { Name = "Story 20" }).PressAsync("Space");
         await page.GetByRole(AriaRole.Checkbox, new() { Name = "Story 19" }).PressAsync("Space");
-        await FindButton("Search").ClickAndWaitAsync();
+        await page.Locator(".fronts-search button").ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("[name=article]:checked")).ToHaveCountAsync(2);
         await editor.CheckAsync("front-block");
         await PressAsync("Save to the draft", "The block is saved");

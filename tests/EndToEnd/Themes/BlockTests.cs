@@ -18,6 +18,7 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await CallAsync("POST /api/site/themes/broadsheet/activate");
+        await CallAsync("PATCH /api/site/settings", new { accounts = true });
         await front.PublishAsync(3);
     }
 
