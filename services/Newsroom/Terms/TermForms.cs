@@ -143,6 +143,10 @@ internal sealed class TermForms(
             Parent = Read("parent", TermReport.ToId(SectionLimit.ToPath(term.Parents))),
             Description = Read("description", term.Description),
             Role = Read("role", term.Role),
+            Website = Read("website", term.Website),
+            Links = form.ContainsKey("links")
+                ? form["links"].ToString().Split(['\r', '\n', ' '], StringSplitOptions.RemoveEmptyEntries)
+                : null,
             IsHidden = form.ContainsKey("isHidden"),
             Colour = colour.Equals(term.Colour?.Light ?? "", StringComparison.OrdinalIgnoreCase)
                 ? null

@@ -33,17 +33,15 @@ internal static class TermRoutes
             group
                 .MapPost("/{id}/delete", (string id, TermForms forms) => forms.DeleteAsync(area, id))
                 .AllowDiskReserve();
-            if (area.Kind != TermKind.Author)
-                continue;
-            group.MapGet("/{id}/photo", ServePhoto);
+            group.MapGet("/{id}/photo", (string id, IOptions<SiteOptions> site) => ServePhoto(area.Kind, id, site));
             group.MapPost("/{id}/photo", (string id, IFormCollection form, TermForms forms) =>
                 forms.SetPhotoAsync(area, id, form)
             );
         }
     }
 
-    private static IResult ServePhoto(string id, IOptions<SiteOptions> site) =>
-        site.Value.GetTaxonomy().Find(TermKind.Author, id) switch
+    private static IResult ServePhoto(TermKind kind, string id, IOptions<SiteOptions> site) =>
+        site.Value.GetTaxonomy().Find(kind, id.Replace('~', '/')) switch
         {
             { Photo: { Length: > 0 } photo } => Results.Bytes(photo, "image/webp"),
             { PhotoFile: { } path } when File.Exists(path) => Results.File(

@@ -106,9 +106,15 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
             return refusal is null ? into : refusal;
         });
 
-    /// <summary>Gives an author a photograph; an empty one removes it.</summary>
-    public Task<Result<TermReport>> SetPhotoAsync(string key, byte[] photo, int version, string? limit) =>
-        EditAsync(TermKind.Author, [key], async set =>
+    /// <summary>Gives a term a photograph; an empty one removes it.</summary>
+    public Task<Result<TermReport>> SetPhotoAsync(
+        TermKind kind,
+        string key,
+        byte[] photo,
+        int version,
+        string? limit
+    ) =>
+        EditAsync(kind, [key], async set =>
             (
                 set.Get(key).Problem
                 ?? CheckReach(set, key, new(), limit)

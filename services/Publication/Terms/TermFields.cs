@@ -18,6 +18,9 @@ internal static class TermFields
     public const int MaxRole = 200;
     public const int MaxDescription = 2_000;
 
+    private const int MaxLinks = 10;
+    private const int MaxUrl = 500;
+
     /// <summary>The first fault of a change, or null.</summary>
     public static Problem? Check(TermKind kind, TermChange change, SiteOptions site)
     {
@@ -25,6 +28,12 @@ internal static class TermFields
             return new("parent, colour and names are for sections only. Leave them out.");
         if (kind != TermKind.Author && change.Role is not null)
             return new("role is for authors only. Leave it out.");
+        if (kind != TermKind.Author && change is not { Website: null, Links: null })
+            return new("website and links are for authors only. Leave them out.");
+        if (!string.IsNullOrWhiteSpace(change.Website) && CleanUrl(change.Website) is null)
+            return new("website: give a whole URL that begins with https://.");
+        if (change.Links is { } links && (links.Count > MaxLinks || links.Any(link => CleanUrl(link) is null)))
+            return new($"links: give at most {MaxLinks} whole URLs that begin with https://.");
         if (change.Name is not null && CheckName(kind, "name", change.Name) is { } problem)
             return problem;
         if (change.Description?.Length > MaxDescription)
@@ -54,6 +63,8 @@ internal static class TermFields
         {
             Description = change.Description is null ? record.Description : PlainText.ToLine(change.Description) ?? "",
             Role = change.Role is null ? record.Role : PlainText.ToLine(change.Role) ?? "",
+            Website = change.Website is null ? record.Website : CleanUrl(change.Website),
+            Links = change.Links?.Select(link => CleanUrl(link)!).Distinct().ToList() ?? record.Links,
             IsHidden = change.IsHidden ?? record.IsHidden,
             Colour = CleanColour(change.Colour) ?? record.Colour,
             EditionNames = change.Names is null ? record.EditionNames : MergeNames(shown.EditionNames, change.Names),
@@ -68,6 +79,13 @@ internal static class TermFields
         : kind == TermKind.Section && SectionPathParser.Split(name) is var parts && !parts.SequenceEqual([name])
             ? new($"{field}: “{name}” would be read as a path of sections. Give one name, and choose its parent.")
         : null;
+
+    private static string? CleanUrl(string? text) =>
+        text?.Length <= MaxUrl
+        && Uri.TryCreate(text.Trim(), UriKind.Absolute, out var url)
+        && url is { Scheme: "https" or "http", UserInfo: "" }
+            ? url.AbsoluteUri
+            : null;
 
     private static ColourOptions? CleanColour(ColourOptions? colour) =>
         colour is null

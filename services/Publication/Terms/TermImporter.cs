@@ -48,7 +48,7 @@ internal sealed class TermImporter(SiteRecordStore store, IOptions<SiteOptions> 
                 Describe(CleanName(author.Name), author.About) with
                 {
                     Role = PlainText.ToLine(author.Role, TermFields.MaxRole),
-                    Photo = author.Photo is { Length: > 0 } photo ? AuthorPhoto.Create(photo).Value : null,
+                    Photo = author.Photo is { Length: > 0 } photo ? TermPhoto.Create(photo).Value : null,
                 }
             )
         );

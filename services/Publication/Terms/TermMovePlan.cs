@@ -117,6 +117,8 @@ internal sealed record TermMovePlan(IReadOnlyList<(string Key, Term? Record)> Wr
                     ? from.Description
                     : record.Description,
             Role = string.IsNullOrEmpty(shown.Role) ? from.Role : record.Role,
+            Website = record.Website ?? from.Website,
+            Links = record.Links is [_, ..] ? record.Links : from.Links,
             Photo = shown is { Photo: null, PhotoFile: null } ? from.Photo : record.Photo,
             Position = takesPlace ? from.Position : record.Position,
         };

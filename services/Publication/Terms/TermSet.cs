@@ -94,6 +94,8 @@ internal sealed class TermSet
             Colour = term.Colour?.Light is null ? null : term.Colour,
             Names = term.EditionNames is { Count: > 0 } names ? names : null,
             Role = term.Role is "" ? null : term.Role,
+            Website = term.Website,
+            Links = term.Links is [] ? null : term.Links,
             HasPhoto = term is { Photo.Length: > 0 } or { PhotoFile.Length: > 0 },
             IsConfigured = term.IsConfigured,
             FormerNames = [.. formerNames.Value[entry.Key].Order(StringComparer.InvariantCulture)],

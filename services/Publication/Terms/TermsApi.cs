@@ -27,22 +27,30 @@ internal static class TermsApi
         MapKind(api, TermKind.Section, "sections", "a section");
         MapKind(api, TermKind.Topic, "topics", "a topic");
         MapKind(api, TermKind.Author, "authors", "an author");
-        api.MapPut("/site/authors/{id}/photo", PutPhotoAsync)
+    }
+
+    private static void MapPhoto(RouteGroupBuilder api, TermKind kind, string path, string one)
+    {
+        var shape = kind == TermKind.Author ? "a square" : "16:9";
+        api.MapPut(path, (string id, HttpRequest request, TermEditor editor) =>
+                PutPhotoAsync(kind, id, request, editor)
+            )
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
-            .DescribeChange("Give an author a photograph, which is cropped to a square")
+            .DescribeChange($"Give {one} a photograph, which is cropped to {shape}")
             .ProducesProblem(413)
             .ProducesProblem(415);
-        api.MapDelete("/site/authors/{id}/photo", (string id, HttpRequest request, TermEditor editor) =>
-                ChangeAsync(request, TermKind.Author, id, (key, version, limit) =>
-                    editor.SetPhotoAsync(key, [], version, limit)
+        api.MapDelete(path, (string id, HttpRequest request, TermEditor editor) =>
+                ChangeAsync(request, kind, id, (key, version, limit) =>
+                    editor.SetPhotoAsync(kind, key, [], version, limit)
                 )
             )
-            .DescribeChange("Remove the photograph of an author");
+            .DescribeChange($"Remove the photograph of {one}");
     }
 
     private static void MapKind(RouteGroupBuilder api, TermKind kind, string plural, string one)
     {
         var path = "/site/" + plural;
+        MapPhoto(api, kind, path + "/{id}/photo", one);
         api.MapGet(
                 path,
                 (string? text, string? after, string? limit, TermCatalog catalog, CancellationToken cancellation) =>
@@ -150,12 +158,12 @@ internal static class TermsApi
         return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
     }
 
-    private static Task<IResult> PutPhotoAsync(string id, HttpRequest request, TermEditor editor) =>
-        ChangeAsync(request, TermKind.Author, id, async (key, version, limit) =>
+    private static Task<IResult> PutPhotoAsync(TermKind kind, string id, HttpRequest request, TermEditor editor) =>
+        ChangeAsync(request, kind, id, async (key, version, limit) =>
         {
-            var file = await LimitedBody.ReadAsync(request, AuthorPhoto.MaxBytes, "Choose a smaller photograph.");
-            var photo = file.Then(AuthorPhoto.Create);
-            return photo.Ok ? await editor.SetPhotoAsync(key, photo.Value, version, limit) : photo.Problem;
+            var file = await LimitedBody.ReadAsync(request, TermPhoto.MaxBytes, "Choose a smaller photograph.");
+            var photo = file.Then(content => TermPhoto.Create(content, kind));
+            return photo.Ok ? await editor.SetPhotoAsync(kind, key, photo.Value, version, limit) : photo.Problem;
         });
 
     private static async Task<IResult> ChangeAsync(

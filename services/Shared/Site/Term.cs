@@ -9,6 +9,11 @@ namespace Broadsheet.Site;
 /// </summary>
 public sealed record Term : ExtensibleRecord
 {
+    /// <summary>The width in pixels of a section's or topic's <see cref="Photo"/>.</summary>
+    public const int PictureWidth = 1280;
+
+    public const int PictureHeight = 720;
+
     /// <summary>The names of a section's parents, outermost first, then the term's own.</summary>
     public required IReadOnlyList<string> Names { get; init; }
 
@@ -39,7 +44,13 @@ public sealed record Term : ExtensibleRecord
     /// <summary>An author's position or field.</summary>
     public string? Role { get; init; }
 
-    /// <summary>An author's photograph: a small square WebP file.</summary>
+    /// <summary>The URL of an author's website.</summary>
+    public string? Website { get; init; }
+
+    /// <summary>The URLs of an author's social profiles.</summary>
+    public IReadOnlyList<string>? Links { get; init; }
+
+    /// <summary>A WebP file: an author's small square photograph, or a section's or topic's wide picture.</summary>
     public byte[]? Photo { get; init; }
 
     /// <summary>Key of its entry in the publication's file, if it was renamed since.</summary>

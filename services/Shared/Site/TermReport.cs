@@ -39,7 +39,13 @@ public sealed record TermReport
     /// <summary>An author's position or field.</summary>
     public string? Role { get; init; }
 
-    /// <summary>Whether an author has a photograph.</summary>
+    /// <summary>The URL of an author's website.</summary>
+    public string? Website { get; init; }
+
+    /// <summary>The URLs of an author's social profiles.</summary>
+    public IReadOnlyList<string>? Links { get; init; }
+
+    /// <summary>Whether it has a photograph.</summary>
     public bool HasPhoto { get; init; }
 
     /// <summary>Whether the publication's file has an entry for it.</summary>

@@ -28,4 +28,10 @@ public sealed record TermChange
 
     /// <summary>An author's position or field.</summary>
     public string? Role { get; init; }
+
+    /// <summary>The URL of an author's website.</summary>
+    public string? Website { get; init; }
+
+    /// <summary>The URLs of an author's social profiles.</summary>
+    public IReadOnlyList<string>? Links { get; init; }
 }

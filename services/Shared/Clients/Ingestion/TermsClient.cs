@@ -27,7 +27,7 @@ public sealed class TermsClient(IngestionClient api, TermKind kind)
     public Task<Result<TermReport>> MergeAsync(string id, string into) =>
         api.PostAsync<TermReport>($"/api/site/{area}/{id}/merge", new { into });
 
-    /// <summary>Sets an author's photo, whose format the API detects, or with null removes it.</summary>
+    /// <summary>Sets a term's photo, whose format the API detects, or with null removes it.</summary>
     public Task<Result<TermReport>> SetPhotoAsync(string id, Stream? file) =>
         api.SendAsync<TermReport>(
             file is null ? HttpMethod.Delete : HttpMethod.Put,

@@ -1,11 +1,12 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
+using Broadsheet.Site;
 using NetVips;
 
 namespace Broadsheet.Publication.Terms;
 
-/// <summary>Makes the small square picture that stands beside an author's name.</summary>
-internal static class AuthorPhoto
+/// <summary>Makes the small square picture of an author, or the wide one of a section or topic.</summary>
+internal static class TermPhoto
 {
     /// <summary>The largest file that is accepted.</summary>
     public const int MaxBytes = 16 * 1024 * 1024;
@@ -14,17 +15,17 @@ internal static class AuthorPhoto
     private const int Edge = 144;
 
     /// <summary>A WebP file without metadata, cropped around what draws the eye.</summary>
-    public static Result<byte[]> Create(byte[] content)
+    public static Result<byte[]> Create(byte[] content, TermKind kind = TermKind.Author)
     {
         var normalized = ImageNormalizer.CreateStill(content, null);
         if (!normalized.Ok)
             return normalized.Problem with { Detail = "The photograph was rejected. " + normalized.Problem.Detail };
-        using var square = Image.ThumbnailBuffer(
+        using var cropped = Image.ThumbnailBuffer(
             normalized.Value.Master,
-            Edge,
-            height: Edge,
+            kind == TermKind.Author ? Edge : Term.PictureWidth,
+            height: kind == TermKind.Author ? Edge : Term.PictureHeight,
             crop: Enums.Interesting.Attention
         );
-        return square.WebpsaveBuffer(q: 80, keep: Enums.ForeignKeep.None);
+        return cropped.WebpsaveBuffer(q: 80, keep: Enums.ForeignKeep.None);
     }
 }
