@@ -42,6 +42,7 @@ internal static class DraftArticle
         "noIndex",
         "restrictedTo",
         "sponsoredBy",
+        "template",
         "unpublishAt",
         "translationOf",
     ];

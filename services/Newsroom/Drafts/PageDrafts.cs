@@ -39,6 +39,7 @@ internal sealed class PageDrafts(
                     ["metaTitle"] = page.MetaTitle,
                     ["metaDescription"] = page.MetaDescription,
                     ["canonicalUrl"] = page.CanonicalUrl,
+                    ["template"] = page.Template,
                     ["noIndex"] = page.NoIndex,
                 }
             )

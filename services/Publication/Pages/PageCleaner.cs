@@ -46,6 +46,7 @@ internal sealed class PageCleaner(
             MetaTitle = request.MetaTitle ?? current?.MetaTitle,
             MetaDescription = request.MetaDescription ?? current?.MetaDescription,
             CanonicalUrl = request.CanonicalUrl ?? current?.CanonicalUrl,
+            Template = request.Template ?? current?.Template,
             NoIndex = request.NoIndex ?? current?.NoIndex,
         };
         if (ArticleMetadata.ListFaults(metadata).ToList() is [var (field, remedy), ..])
@@ -71,6 +72,7 @@ internal sealed class PageCleaner(
             MetaTitle = metadata.MetaTitle,
             MetaDescription = metadata.MetaDescription,
             CanonicalUrl = metadata.CanonicalUrl,
+            Template = metadata.Template,
             NoIndex = metadata.NoIndex,
             FormerUrls = FormerUrl.Clean(
                 [.. current?.FormerUrls ?? [], .. request.FormerUrls?.OfType<string>() ?? []],

@@ -268,6 +268,7 @@ internal sealed class StaticPageEditor(
             MetaTitle = page.MetaTitle,
             MetaDescription = page.MetaDescription,
             CanonicalUrl = page.CanonicalUrl,
+            Template = page.Template,
             NoIndex = page.NoIndex,
             Version = record.Version,
             Updated = page.Updated,

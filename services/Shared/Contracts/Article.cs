@@ -123,6 +123,9 @@ public sealed record Article : ExtensibleRecord
     /// <summary>Name of the sponsor who paid for the article; null for editorial content.</summary>
     public string? SponsoredBy { get; init; }
 
+    /// <summary>The key of one of the theme's templates. An unknown one gives the default.</summary>
+    public string? Template { get; init; }
+
     /// <summary>Time at which the desk wants it unpublished. Storage does so, and clears the time.</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
 

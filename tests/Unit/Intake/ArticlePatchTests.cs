@@ -93,6 +93,7 @@ public sealed class ArticlePatchTests
             MetaDescription = "Description",
             RestrictedTo = ["paid"],
             SponsoredBy = "Harbour Bank",
+            Template = "wide",
             SharePicture = new Picture { MediaId = new('a', 32), Address = "https://example.org/media/a" },
             CanonicalUrl = "https://example.org/first",
             NoIndex = true,

@@ -38,6 +38,7 @@ internal static class ArticleDocument
             NoIndex = article.NoIndex,
             RestrictedTo = article.RestrictedTo,
             SponsoredBy = article.SponsoredBy,
+            Template = article.Template,
             UnpublishAt = article.UnpublishAt,
             TranslationOf = article.TranslationOf,
 

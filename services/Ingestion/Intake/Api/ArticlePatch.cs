@@ -44,6 +44,7 @@ internal static class ArticlePatch
         ["noIndex"] = (current, patched) => current with { NoIndex = patched.NoIndex },
         ["restrictedTo"] = (current, patched) => current with { RestrictedTo = patched.RestrictedTo ?? [] },
         ["sponsoredBy"] = (current, patched) => current with { SponsoredBy = patched.SponsoredBy },
+        ["template"] = (current, patched) => current with { Template = patched.Template },
         ["unpublishAt"] = (current, patched) => current with { UnpublishAt = patched.UnpublishAt },
         ["translationOf"] = (current, patched) => current with { TranslationOf = patched.TranslationOf },
         ["status"] = (current, patched) => current with { Status = patched.Status },

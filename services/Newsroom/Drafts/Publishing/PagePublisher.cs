@@ -87,6 +87,7 @@ internal sealed class PagePublisher(
             MetaTitle = Read("metaTitle"),
             MetaDescription = Read("metaDescription"),
             CanonicalUrl = Read("canonicalUrl"),
+            Template = Read("template"),
             NoIndex = patch.ContainsKey("noIndex") ? patch["noIndex"]?.GetValueKind() is JsonValueKind.True : null,
             Pictures = patch.ContainsKey("pictures")
                 ? patch["pictures"].Deserialize<List<Picture>>(JsonDefaults.Options) ?? []

@@ -41,6 +41,9 @@ public sealed record PageRequest
     /// <summary>The URL that search engines should prefer to its own.</summary>
     public string? CanonicalUrl { get; init; }
 
+    /// <summary>The key of one of the theme's templates. An unknown one gives the default.</summary>
+    public string? Template { get; init; }
+
     /// <summary>Whether search engines should leave it out.</summary>
     public bool? NoIndex { get; init; }
 

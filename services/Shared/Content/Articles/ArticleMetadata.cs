@@ -11,6 +11,7 @@ public static class ArticleMetadata
     private const int MaxTitle = 300;
     private const int MaxDescription = 500;
     private const int MaxSponsor = 120;
+    private const int MaxTemplate = 80;
     private const int MaxAlt = 2_000;
 
     /// <summary>The fields that cannot be used, each with a sentence that says what to give.</summary>
@@ -32,6 +33,7 @@ public static class ArticleMetadata
             MetaTitle = Cut("metaTitle", draft.MetaTitle, MaxTitle),
             MetaDescription = Cut("metaDescription", draft.MetaDescription, MaxDescription),
             SponsoredBy = Cut("sponsoredBy", draft.SponsoredBy, MaxSponsor),
+            Template = Cut("template", draft.Template, MaxTemplate),
             CanonicalUrl = WebAddress.Resolve(draft.CanonicalUrl)?.AbsoluteUri,
             NoIndex = draft.NoIndex is true ? true : null,
         };
@@ -62,6 +64,7 @@ public static class ArticleMetadata
             NoIndex = draft.NoIndex,
             RestrictedTo = draft.RestrictedTo?.Distinct().Order(StringComparer.Ordinal).ToList(),
             SponsoredBy = draft.SponsoredBy,
+            Template = draft.Template,
             SharePicture =
                 draft.SharePicture is { } picture && Rendition.IsMediumId(picture.MediaId)
                     ? new() { MediaId = picture.MediaId, Alt = PlainText.ToLine(picture.Alt, MaxAlt) }

@@ -99,6 +99,9 @@ public sealed record ArticleDraft
     /// <inheritdoc cref="Article.SponsoredBy"/>
     public string? SponsoredBy { get; init; }
 
+    /// <summary>The key of one of the theme's templates. An unknown one gives the default.</summary>
+    public string? Template { get; init; }
+
     public DateTimeOffset? UnpublishAt { get; init; }
 
     public OriginalLink? TranslationOf { get; init; }

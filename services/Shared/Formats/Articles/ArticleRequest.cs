@@ -17,6 +17,7 @@ public sealed record ArticleRequest
         "canonicalUrl",
         "noIndex",
         "sponsoredBy",
+        "template",
         "unpublishAt",
         "translationOf",
     ];
@@ -123,6 +124,9 @@ public sealed record ArticleRequest
 
     /// <summary>Name of the sponsor who paid for the article. Pages, feeds and mail then label it.</summary>
     public string? SponsoredBy { get; init; }
+
+    /// <summary>The key of one of the theme's templates. An unknown one gives the default.</summary>
+    public string? Template { get; init; }
 
     /// <summary>Time at which the article is unpublished (RFC 3339).</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
@@ -238,6 +242,7 @@ public sealed record ArticleRequest
             NoIndex = NoIndex,
             RestrictedTo = RestrictedTo,
             SponsoredBy = SponsoredBy,
+            Template = Template,
             UnpublishAt = UnpublishAt,
             TranslationOf = TranslationOf,
             SourceName = Source?.Name,

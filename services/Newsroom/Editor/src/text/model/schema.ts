@@ -23,6 +23,7 @@ export const panelFields = [
   'noIndex',
   'restrictedTo',
   'sponsoredBy',
+  'template',
   'translationOf',
 ] as const;
 
