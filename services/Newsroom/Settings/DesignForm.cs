@@ -133,7 +133,9 @@ internal sealed class DesignForm(IFormCollection form, SettingsClient api)
                 ThemeSettingType.Switch => form.ContainsKey(name) ? "true" : "false",
                 _ => form.GetText(name),
             };
-            Set(values, key, value, setting.Choose(null));
+            // The form shows a fallback for a value that this version lacks. A rollback needs that value again.
+            if (value != setting.Choose(values.GetValueOrDefault(key)))
+                Set(values, key, value, setting.Choose(null));
         }
         all[theme.Manifest.Name] = values;
         return all.Where(entry => entry.Value.Count > 0).ToDictionary();

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Publication.Settings;
 using Broadsheet.Site;
@@ -6,7 +7,7 @@ using Broadsheet.Themes;
 namespace Broadsheet.Publication.Design;
 
 /// <summary>Checks that the settings name only themes, fonts and pictures that the site has.</summary>
-internal sealed class DesignCheck(DesignStore store, LogoStore logos)
+internal sealed class DesignCheck(DesignStore store, LogoStore logos, RenderingServiceClient rendering)
 {
     /// <summary>
     /// The pictures that <paramref name="after"/> needs. A value that has not changed passes, so that another version
@@ -19,7 +20,8 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos)
         CancellationToken cancellation
     )
     {
-        var theme = (await store.FindThemeAsync(after.Theme!, cancellation))?.Manifest;
+        var version = await store.FindThemeAsync(after.Theme!, cancellation);
+        var theme = version?.Manifest;
         if (theme is null && after.Theme != before.Theme)
             return new Problem("theme: there is no such theme. It may have been deleted; upload it again.");
         foreach (var font in after.Fonts!.Except(before.Fonts!))
@@ -42,6 +44,14 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos)
                 wanted.Add(new($"themeSettings, {key}", value, isNew));
         }
 
+        // A preview shows the failure itself.
+        if (
+            keep
+            && version is { UploadedAt: not null }
+            && await TryThemeAsync(version, before, after, cancellation) is { } failure
+        )
+            return failure;
+
         var pictures = new List<SitePicture>();
         foreach (var named in wanted.Where(named => named.Id.Length > 0).DistinctBy(named => named.Id))
             if (await logos.FindAsync(named.Id, keep, cancellation) is { } picture)
@@ -55,6 +65,26 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos)
 
     public async Task<bool> HasThemeAsync(string id, CancellationToken cancellation) =>
         await store.FindThemeAsync(id, cancellation) is not null;
+
+    private async Task<Problem?> TryThemeAsync(
+        ThemeVersion version,
+        SiteSettings before,
+        SiteSettings after,
+        CancellationToken cancellation
+    )
+    {
+        var values = after.ThemeSettings!.GetValueOrDefault(version.Manifest.Name, []);
+        var earlier = before.ThemeSettings!.GetValueOrDefault(version.Manifest.Name, []);
+        if (values.Count == 0 || (before.Theme == after.Theme && values.ToHashSet().SetEquals(earlier)))
+            return null;
+        var templates = await store.ReadFilesAsync(version, ThemePaths.IsTemplate, cancellation);
+        if (!templates.Ok)
+            return templates.Problem;
+        var report = await rendering.TryThemeAsync(new(version, templates.Value, values), cancellation);
+        return report.Value?.Errors is [var error, ..]
+            ? new($"themeSettings: the theme fails with these values. {error}")
+            : report.Problem;
+    }
 
     private sealed record NamedPicture(string Field, string Id, bool IsNew);
 }

@@ -42,14 +42,25 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
     {
         if (ShippedThemes.Find(version.Id) is { } shipped)
             return ThemeZip.Write(shipped.Files);
+        var files = await ReadFilesAsync(version, _ => true, cancellation);
+        return files.Then<byte[]>(all => ThemeZip.Write(all));
+    }
+
+    /// <summary>Some files of an uploaded version, by path.</summary>
+    public async Task<Result<Dictionary<string, byte[]>>> ReadFilesAsync(
+        ThemeVersion version,
+        Func<string, bool> isWanted,
+        CancellationToken cancellation
+    )
+    {
         var files = new Dictionary<string, byte[]>();
-        foreach (var (path, hash) in version.Files)
+        foreach (var (path, hash) in version.Files.Where(entry => isWanted(entry.Key)))
         {
             if (await FindFileAsync(hash, cancellation) is not { } file)
                 return new Problem($"{path} is no longer stored. Upload the theme again.", 409);
             files[path] = file.Read<byte[]>()!;
         }
-        return ThemeZip.Write(files);
+        return files;
     }
 
     public async Task DeleteThemeAsync(ThemeVersion version)

@@ -86,7 +86,7 @@ internal sealed class PublicationProfile
         }
         SectionTerms = new(site, Editions);
         foreach (var (key, author) in site.GetTaxonomy().List(TermKind.Author))
-            if (CreateAuthor(author) is not { Role: null, About: null, Photo: null } and var profile)
+            if (CreateAuthor(author) is { IsEmpty: false } profile)
                 authors.Add(key, profile);
         var links = site.GetAddresses().Links;
         Pages =
@@ -332,7 +332,11 @@ internal sealed class PublicationProfile
                     ? Asset.Create((Ascii.IsValid(file) ? file : "author") + ".webp", "image/webp", photo)
                 : author.PhotoFile is { Length: > 0 } path ? LoadPicture(file, path).File
                 : null
-        );
+        )
+        {
+            Website = author.Website,
+            Links = author.Links ?? [],
+        };
     }
 
     private Edition CreateEdition(string segment, string language, string name, string? description) =>

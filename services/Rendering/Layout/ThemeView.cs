@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Themes;
 
@@ -15,6 +16,7 @@ internal static class ThemeView
         {
             Settings = manifest.Settings.ToDictionary(setting => setting.Key, setting => FindValue(context, setting)),
             Text = manifest.GetText(language),
+            Dates = new(language, strings),
         };
     }
 
@@ -42,11 +44,13 @@ internal static class ThemeView
 
     private static object? FindValue(PageContext context, KeyValuePair<string, ThemeSetting> setting)
     {
-        var stored = context.Site.GetDesign().ThemeSettings.GetValueOrDefault(context.Theme.Version.Manifest.Name);
+        var stored = context.Theme.TrialSettings
+            ?? context.Site.GetDesign().ThemeSettings.GetValueOrDefault(context.Theme.Version.Manifest.Name);
         var value = setting.Value.Choose(stored?.GetValueOrDefault(setting.Key));
         return setting.Value.Type switch
         {
             ThemeSettingType.Switch => value == "true",
+            ThemeSettingType.Number => int.Parse(value, CultureInfo.InvariantCulture),
             ThemeSettingType.Picture => SiteView.ToImage(
                 context.Publication.Pictures.GetValueOrDefault(value),
                 context

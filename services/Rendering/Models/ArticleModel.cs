@@ -1,3 +1,5 @@
+using Broadsheet.Rendering.Views;
+
 namespace Broadsheet.Rendering.Models;
 
 /// <summary>An article. For a reader without access, it has only the teaser.</summary>
@@ -12,7 +14,7 @@ internal sealed record ArticleModel
     /// <summary>Its language, id and version, for the <c>article</c> element.</summary>
     public SafeHtml Attributes { get; init; }
 
-    /// <summary>Sponsored, Live, Opinion, Video and the like. Required.</summary>
+    /// <summary>Sponsored, Live, Opinion, Video and the like. Required if it is sponsored.</summary>
     public LabelModel? Label { get; init; }
 
     /// <summary>Whether it is an opinion piece.</summary>
@@ -39,7 +41,7 @@ internal sealed record ArticleModel
     /// <summary>Buttons to listen, resize, save and share. They are styled inside the class <c>about</c>.</summary>
     public SafeHtml Tools { get; init; }
 
-    /// <summary>The lead picture with its caption, or a video that leads. Required.</summary>
+    /// <summary>The lead picture with its caption, or a video that leads. Required, or else <c>lead_tag</c>.</summary>
     public SafeHtml Lead { get; init; }
 
     /// <summary>Whether <c>lead</c> is a picture.</summary>
@@ -84,6 +86,18 @@ internal sealed record ArticleModel
     /// <summary>Up to five headlines.</summary>
     public IReadOnlyList<LinkModel> MostRead { get; init; } = [];
 
-    /// <summary>Similar articles; or else the newest, which have no picture, standfirst or authors.</summary>
+    /// <summary>Similar articles; or else the newest, which have no picture, standfirst, authors or topics.</summary>
     public BandModel? Related { get; init; }
+
+    /// <summary>The lead picture alone, without its caption.</summary>
+    public PictureModel? Picture { get; init; }
+
+    // The lead in another size; null unless it is a picture.
+    internal Func<PicturePlacement, SafeHtml>? RenderLead { get; init; }
+
+    // The label that must be shown with it; null unless it is sponsored.
+    internal string? Sponsorship { get; init; }
+
+    // The key of the template that its editor chose.
+    internal string? Template { get; init; }
 }

@@ -20,4 +20,10 @@ internal sealed record AuthorModel
 
     /// <summary>The attributes <c>lang</c> and <c>dir</c> of role and biography, where needed.</summary>
     public SafeHtml Lang { get; init; }
+
+    /// <summary>The URL of the author's own website.</summary>
+    public string? Website { get; init; }
+
+    /// <summary>Social profiles, each named by its host, such as <c>bsky.app</c>.</summary>
+    public IReadOnlyList<LinkModel> Links { get; init; } = [];
 }

@@ -51,4 +51,18 @@ internal sealed record CardModel
 
     /// <summary>The form that it has in the built-in design. A theme may ignore it.</summary>
     public required CardLayoutModel Layout { get; init; }
+
+    /// <summary>Its section, after the sections that contain it.</summary>
+    public IReadOnlyList<LinkModel> Sections => ListSections?.Invoke() ?? [];
+
+    /// <summary>Its topics.</summary>
+    public IReadOnlyList<LinkModel> Topics => ListTopics?.Invoke() ?? [];
+
+    // Most themes read neither, so they are made on demand.
+    internal Func<List<LinkModel>>? ListSections { get; init; }
+
+    internal Func<List<LinkModel>>? ListTopics { get; init; }
+
+    // The label that must be shown with it; null unless it is sponsored.
+    internal string? Sponsorship { get; init; }
 }

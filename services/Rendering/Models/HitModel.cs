@@ -29,4 +29,7 @@ internal sealed record HitModel
 
     /// <summary>The time of its first publication.</summary>
     public required TimeModel Published { get; init; }
+
+    // The label that must be shown with it; null unless it is sponsored.
+    internal string? Sponsorship { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Broadsheet.Rendering.Models;
 
-/// <summary>An uploaded logo, or the picture of a setting.</summary>
+/// <summary>An uploaded logo, or the picture of a setting, section or topic.</summary>
 internal sealed record ImageModel
 {
     /// <summary>The file.</summary>

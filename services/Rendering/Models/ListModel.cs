@@ -55,4 +55,13 @@ internal sealed record ListModel
 
     /// <summary>The editors' blocks, for below <c>opening</c>. Their stories are not in <c>cards</c>.</summary>
     public IReadOnlyList<BandModel> Blocks { get; init; } = [];
+
+    /// <summary>
+    /// <c>section</c>, <c>topic</c>, <c>author</c>, <c>latest</c>, <c>archive</c>, <c>most_read</c>,
+    /// <c>corrections</c> or <c>directory</c>.
+    /// </summary>
+    public required string Kind { get; init; }
+
+    /// <summary>The picture of a section or topic, in 16:9.</summary>
+    public ImageModel? Picture { get; init; }
 }

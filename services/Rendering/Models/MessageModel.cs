@@ -11,4 +11,7 @@ internal sealed record MessageModel
 
     /// <summary>The newest headlines.</summary>
     public BandModel? Newest { get; init; }
+
+    /// <summary>The HTTP status: 400, 404, 410 after a withdrawal, or 451 after a legal demand.</summary>
+    public int? Status { get; init; }
 }

@@ -12,6 +12,9 @@ internal sealed class PictureModel(Picture picture)
     /// <summary>The photographer or agency.</summary>
     public string? Credit => picture.Credit;
 
+    /// <summary>An uncropped JPEG file, at most 1,920 pixels wide.</summary>
+    public string? Url => PictureView.FindAddress(picture, PicturePlacement.Full.MaxWidth);
+
     // No alternative text: the headline beside it says the same and is the same link.
     public SafeHtml Render(PicturePlacement place) => PictureView.Render(picture, place, alt: "");
 }

@@ -14,4 +14,7 @@ internal sealed record StaticPageModel
 
     /// <summary>Its text and pictures. Required.</summary>
     public SafeHtml Body { get; init; }
+
+    // The key of the template that its editor chose.
+    internal string? Template { get; init; }
 }

@@ -1,9 +1,11 @@
+using Broadsheet.Rendering.Layout;
+
 namespace Broadsheet.Rendering.Models;
 
 /// <summary>The parts of <c>theme.json</c>.</summary>
 internal sealed record ThemeModel
 {
-    /// <summary>The values of its settings: text, true or false, or an image. An empty one is nil.</summary>
+    /// <summary>The values of its settings: text, a number, true or false, or an image. An empty one is nil.</summary>
     public required Dictionary<string, object?> Settings { get; init; }
 
     /// <summary>Its own interface text, in the page's language.</summary>
@@ -11,4 +13,6 @@ internal sealed record ThemeModel
 
     /// <summary>Its declared lists, each a band. One without stories on this page is nil.</summary>
     public Dictionary<string, BandModel> Lists { get; init; } = [];
+
+    internal LocalDates? Dates { get; init; }
 }

@@ -88,16 +88,18 @@ internal sealed class ArticlePages(
     {
         var edition = Publication.EditionOf(text);
         var context = await contexts.BuildAsync(edition, cancellation) with { IsPreview = true };
+        var stored = new StaticPage
+        {
+            Title = text.Headline,
+            Standfirst = text.Standfirst,
+            Body = text.Body,
+            Language = text.Language,
+            Pictures = text.Pictures,
+            Template = text.Template,
+        };
         var page = HousePageView.AddContent(
-            new(edition, text.Path!, text.Headline, SafeHtml.None) { Language = text.Language },
-            new()
-            {
-                Title = text.Headline,
-                Standfirst = text.Standfirst,
-                Body = text.Body,
-                Language = text.Language,
-                Pictures = text.Pictures,
-            },
+            new(edition, text.Path!, text.Headline, SafeHtml.None) { Language = text.Language, Stored = stored },
+            stored,
             site.Value,
             isAlone: true
         );

@@ -95,6 +95,6 @@ internal sealed class MessagePages(
     )
     {
         var (title, text) = choose(context.Strings);
-        return PageResponse.FromPage(context, MessageView.Render(context, title, text, newest ?? []), status);
+        return PageResponse.FromPage(context, MessageView.Render(context, title, text, newest ?? [], status), status);
     }
 }

@@ -9,6 +9,7 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Themes;
+using Broadsheet.Rendering.Themes.Checks;
 using Broadsheet.Site;
 using Broadsheet.Themes;
 using Microsoft.AspNetCore.Mvc;
@@ -75,6 +76,7 @@ internal static partial class PageRoutes
         pages.MapSyndication();
         pages.MapThemes();
         routes.MapPost(ThemeReport.CheckPath, ThemeRoutes.CheckAsync).ExcludeFromDescription();
+        routes.MapPost(ThemeTrial.Path, ThemeChecker.CheckSettings).ExcludeFromDescription();
         pages.MapRedirects();
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();

@@ -13,18 +13,25 @@ internal static class Component
 {
     private static readonly ConcurrentDictionary<string, TemplateFile> Files = new();
 
-    public static SafeHtml Render(string name, object variables) =>
-        new TemplateRenderer(variables) { FindPartial = Find }.Render(Find(name));
+    public static SafeHtml Render(string name, object variables) => CreateRenderer(name, variables).Render(Find(name));
 
     /// <summary>
     /// Adds the variables <c>text</c>, and <c>text_lang</c> with its <c>lang</c> and <c>dir</c> attributes.
     /// </summary>
     public static SafeHtml Render(string name, UiStrings strings, object variables)
     {
-        var renderer = new TemplateRenderer(variables) { FindPartial = Find };
+        var renderer = CreateRenderer(name, variables);
         renderer.SetValue("text", TemplateText.For(strings));
         renderer.SetValue("text_lang", PageLayout.LangAttributes(strings.Language));
         return renderer.Render(Find(name));
+    }
+
+    private static TemplateRenderer CreateRenderer(string name, object variables)
+    {
+        var renderer = new TemplateRenderer(variables) { FindPartial = Find };
+        if (StrictNames.IsEnabled)
+            StrictNames.Apply(renderer, name);
+        return renderer;
     }
 
     private static TemplateFile Find(string name) =>

@@ -10,6 +10,8 @@ internal sealed class HtmlBuffer : IFluidOutput, IDisposable
     private char[] characters = ArrayPool<char>.Shared.Rent(4096);
     private int length;
 
+    public ReadOnlySpan<char> Written => characters.AsSpan(0, length);
+
     public void Advance(int count) => length += count;
 
     public Memory<char> GetMemory(int sizeHint = 0)

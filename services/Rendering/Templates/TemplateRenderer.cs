@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
+using Broadsheet.Rendering.Layout;
 using Fluid;
 using Fluid.Values;
 
@@ -44,6 +45,11 @@ internal sealed class TemplateRenderer : TemplateContext
     public required Func<string, TemplateFile?> FindPartial { get; init; }
 
     public Func<string, string?>? FindAssetUrl { get; init; }
+
+    public LocalDates? Dates { get; init; }
+
+    /// <summary>Collects the forms of an article's lead that <c>lead_tag</c> has made.</summary>
+    public List<SafeHtml>? Leads { get; init; }
 
     private bool IsLimited => CancellationToken.CanBeCanceled;
 
@@ -94,10 +100,11 @@ internal sealed class TemplateRenderer : TemplateContext
         return buffer.ToHtml();
     }
 
-    public byte[] RenderUtf8(TemplateFile template)
+    public byte[] RenderUtf8(TemplateFile template, Action<ReadOnlySpan<char>>? inspect)
     {
         using var buffer = new HtmlBuffer();
         template.Write(buffer, Encoder, this);
+        inspect?.Invoke(buffer.Written);
         return buffer.ToUtf8();
     }
 

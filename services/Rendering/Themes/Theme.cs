@@ -44,6 +44,18 @@ internal sealed record Theme
     /// <summary>The time that the templates of one page may take.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>In a check: the values of its settings, in place of the site's.</summary>
+    public Dictionary<string, string>? TrialSettings { get; init; }
+
+    /// <summary>Gets a message for each required part that a page lacks. A check collects them all.</summary>
+    public Action<string> OnMissingPart { get; init; } = message => throw new TemplateException(message);
+
+    /// <summary>The paths of the templates that it declares for editors to choose.</summary>
+    public IEnumerable<string> CustomTemplates =>
+        Version.Manifest.Templates.SelectMany(kind =>
+            kind.Value.Keys.Select(key => ThemePaths.GetCustomTemplate(kind.Key, key))
+        );
+
     public static Theme? FindShipped(string id) =>
         ShippedThemes.Find(id) is { } package ? new(package.Version with { Id = id }, package.Files) : null;
 
@@ -67,14 +79,18 @@ internal sealed record Theme
             : null;
 
     /// <summary>Renders a page's template and then the layout, in UTF-8.</summary>
-    /// <exception cref="TemplateException">A template failed, or exceeded a limit.</exception>
+    /// <exception cref="TemplateException">A template failed, exceeded a limit, or lacks a required part.</exception>
     public byte[] Render(ThemeVariables variables, DateTimeOffset now, TimeZoneInfo zone)
     {
         // Only a stalled machine could make a shipped theme miss a deadline.
         using var deadline = ShippedThemes.Ids.Contains(Version.Id) ? null : new CancellationTokenSource(TimeLimit);
-        if (Find($"templates/{variables.Page.Template}.liquid") is { } template)
+        var template = ChooseTemplate(variables);
+        var layout = Find("templates/layout.liquid")!;
+        var parts = new RequiredParts(variables, (template ?? layout).Path);
+        if (template is not null)
             variables = variables with { Content = CreateRenderer().Render(template) };
-        return CreateRenderer().RenderUtf8(Find("templates/layout.liquid")!);
+        return CreateRenderer()
+            .RenderUtf8(layout, IsBuiltIn ? null : html => parts.ListMissing(html).ForEach(OnMissingPart));
 
         TemplateRenderer CreateRenderer()
         {
@@ -84,11 +100,23 @@ internal sealed record Theme
                 FindAssetUrl = FindAssetUrl,
                 Now = () => TimeZoneInfo.ConvertTime(now, zone),
                 TimeZone = zone,
+                Dates = variables.Theme.Dates,
+                Leads = parts.Leads,
             };
             if (deadline is not null)
                 renderer.Limit(deadline.Token);
             return renderer;
         }
+    }
+
+    // The editor may have chosen a template of another theme.
+    private TemplateFile? ChooseTemplate(ThemeVariables variables)
+    {
+        var usual = Find($"templates/{variables.Page.Template}.liquid");
+        if ((variables.Article?.Template ?? variables.StaticPage?.Template) is not { } key)
+            return usual;
+        var path = ThemePaths.GetCustomTemplate(variables.Page.Template!, key);
+        return CustomTemplates.Contains(path) ? Find(path) ?? usual : usual;
     }
 
     private TemplateFile? Find(string path) =>

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Outside;
+using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Themes.Checks;
 using Broadsheet.Site;
@@ -33,6 +34,7 @@ internal static class ThemeRoutes
         pages.MapMethods(ThemePaths.AssetRoot + "/{folder}/{**name}", PageRoutes.Reading, ServeAssetAsync);
         pages.MapMethods(ThemePaths.ScriptRoot + "/{folder}/{**name}", PageRoutes.Reading, ServeAssetAsync);
         pages.MapMethods(UploadedFont.Root + "{id}", PageRoutes.Reading, ServeFontAsync);
+        pages.MapMethods(TermPictures.Route, PageRoutes.Reading, ServeTermPictureAsync);
     }
 
     private static async ValueTask<object?> RequireThemeAsync(
@@ -91,6 +93,11 @@ internal static class ThemeRoutes
 
     private static async Task<PageResponse> ServeFontAsync(string id, HttpContext context, DesignFiles files) =>
         files.HasFont(id) ? Serve(await files.ReadAsync(id, context.RequestAborted), id) : await NotFoundAsync(context);
+
+    private static async Task<PageResponse> ServeTermPictureAsync(HttpContext context, IOptions<SiteOptions> site) =>
+        TermPictures.FindByPath(site.Value.GetTaxonomy(), context.Request.Path.Value) is { } file
+            ? Serve(file.Content, file.Path)
+            : await NotFoundAsync(context);
 
     private static PageResponse Serve(Result<byte[]> content, string path) =>
         content.Ok

@@ -48,6 +48,7 @@ internal static class ArchiveView
             Subject = new PageSubject.CollectionPage(name, strings.Language, [.. steps, (name, period.Path)], articles),
             Model = new ListModel
             {
+                Kind = "archive",
                 Title = name,
                 Parents = steps.ConvertAll(step => LinkView.Create(step.Name, step.Path)),
                 Links = [.. links],

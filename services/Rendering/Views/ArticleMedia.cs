@@ -6,10 +6,13 @@ namespace Broadsheet.Rendering.Views;
 /// <summary>
 /// The pictures and recordings of an article that are not in its text: the lead, and those below the text.
 /// </summary>
-internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml Others)
+internal sealed record ArticleMedia(SafeHtml Lead, Picture? LeadPicture, SafeHtml Others)
 {
     // Characters of the body, markup included, of a text that only accompanies a video.
     private const int TextOfVideo = 1_500;
+
+    /// <summary>Renders a lead picture for the place that a theme gives it.</summary>
+    public Func<PicturePlacement, SafeHtml>? RenderLead { get; init; }
 
     public static ArticleMedia Create(Article article, UiStrings strings, EmbedView embeds, PlayerView players)
     {
@@ -25,13 +28,16 @@ internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml
         var others = pictures.Skip(1).ToList();
         return new(
             lead is null ? SafeHtml.None : MediaView.Lead(lead, others, strings),
-            PictureView.HasOwnCopy(lead),
+            PictureView.HasOwnCopy(lead) ? lead : null,
             SafeHtml.Join([
                 players.RenderLooseAudio(),
                 players.RenderLooseVideos(embeds),
                 MediaView.Pictures(lead, others, strings),
             ])
-        );
+        )
+        {
+            RenderLead = lead is null ? null : place => MediaView.Lead(lead, others, strings, place),
+        };
     }
 
     // A video without a still of its own shows the first picture in its player.
@@ -50,7 +56,7 @@ internal sealed record ArticleMedia(SafeHtml Lead, bool HasLeadPicture, SafeHtml
             pictures.Remove(still);
         return new(
             players.RenderLooseVideos(embeds, isLead: true, still),
-            HasLeadPicture: false,
+            LeadPicture: null,
             SafeHtml.Join([players.RenderLooseAudio(), MediaView.Pictures(null, pictures, strings)])
         );
     }

@@ -84,7 +84,9 @@ internal static class ArticleView
             Model = CreateModel(article, context, strings) with
             {
                 Lead = media.Lead,
-                HasLeadPicture = media.HasLeadPicture,
+                HasLeadPicture = media.LeadPicture is not null,
+                Picture = media.LeadPicture is null ? null : new(media.LeadPicture),
+                RenderLead = media.RenderLead,
                 Body = body,
                 AfterBody = SafeHtml.Join([media.Others, responses]),
                 SameStory = [.. ListCoverage(article, related, strings)],
@@ -95,10 +97,7 @@ internal static class ArticleView
 
     private static ArticleModel CreateModel(Article article, PageContext context, UiStrings strings)
     {
-        var sections = SectionAddresses
-            .LevelsInEdition(article)
-            .Zip(article.Section, (address, name) => LinkView.ForSection(address, name, context))
-            .ToList();
+        var sections = LinkView.ListSections(article, context);
         var source = article.Source;
         var isOwn =
             source.Address is null && (context.Site.IsOwnName(source.Name) || source.Name == context.Edition.Name);
@@ -120,7 +119,9 @@ internal static class ArticleView
             KeyPoints = article.KeyPoints ?? [],
             Notes = NotesView.Render(article, strings, isOwnPage: true),
             NotesLink = NotesView.Link(article, strings),
-            Topics = [.. ListTopics(article).DistinctBy(topic => topic.Url)],
+            Topics = LinkView.ListTopics(article, context),
+            Sponsorship = SponsorLabel.Find(article, strings),
+            Template = article.Template,
             Source = isOwn ? null : LinkView.ForSource(source, article),
             Rights = string.IsNullOrWhiteSpace(source.Rights) || source.Rights == source.Name ? null : source.Rights,
             AlsoReported = [.. article.AlsoFrom.Select(other => LinkView.ForSource(other, article))],
@@ -152,13 +153,6 @@ internal static class ArticleView
             .Select(other => (other.Language, other.Path!))
             .ToList();
         return others.Count == 0 ? [] : [(article.Language, article.Path!), .. others];
-    }
-
-    private static IEnumerable<LinkModel> ListTopics(Article article)
-    {
-        foreach (var topic in article.Topics)
-            if (ListNames.Topic(SectionAddresses.EditionOf(article), topic) is { } list)
-                yield return LinkView.Create(topic, ListNames.PathOf(list));
     }
 
     private static string? FormatReadingTime(Article article, UiStrings strings)
@@ -207,7 +201,18 @@ internal static class ArticleView
         return band with
         {
             Title = LinkView.Create(strings.MoreNews, null, language),
-            Cards = [.. band.Cards.Select(card => card with { Standfirst = null, Picture = null, Authors = [] })],
+            Cards =
+            [
+                .. band.Cards.Select(card =>
+                    card with
+                    {
+                        Standfirst = null,
+                        Picture = null,
+                        Authors = [],
+                        ListTopics = null,
+                    }
+                ),
+            ],
         };
     }
 }

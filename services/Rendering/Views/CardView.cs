@@ -45,6 +45,9 @@ internal static class CardView
             MembersOnly = article.RestrictedTo is null ? null : strings.MembersOnly,
             Note = NotesView.FindLabel(article, strings),
             Layout = layout,
+            ListSections = () => LinkView.ListSections(article, context),
+            ListTopics = () => LinkView.ListTopics(article, context),
+            Sponsorship = SponsorLabel.Find(article, strings),
         };
     }
 

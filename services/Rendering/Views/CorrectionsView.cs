@@ -38,6 +38,7 @@ internal static class CorrectionsView
             Feed = list.Path + "/feed.xml",
             Model = new ListModel
             {
+                Kind = "corrections",
                 Title = policy?.Title ?? list.Name,
                 Content = Component.Render("corrections", strings, new { policy, Articles = corrected }),
                 Pagination = ListView.PageLinks(range, list.Path, strings),

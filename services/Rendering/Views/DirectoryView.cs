@@ -56,6 +56,7 @@ internal static class DirectoryView
             Path = path,
             Model = new ListModel
             {
+                Kind = "directory",
                 Title = title,
                 Content = Component.Render("directory", context.Strings, variables),
             },

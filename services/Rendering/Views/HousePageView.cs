@@ -34,6 +34,7 @@ internal static class HousePageView
                 Standfirst = page.Standfirst,
                 Lang = PageLayout.LangAttributes(page.Language, context.Strings),
                 Body = page.Body,
+                Template = page.Stored?.Template,
             },
         };
 

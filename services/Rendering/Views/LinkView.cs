@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -51,6 +52,8 @@ internal static class LinkView
             PhotoUrl = profile?.Photo?.Path,
             Role = profile?.Role,
             About = profile?.About,
+            Website = profile?.Website,
+            Links = profile is null ? [] : [.. profile.Links.Select(ForProfile)],
             // Editors describe authors in the first edition's language.
             Lang = PageLayout.LangAttributes(context.Site.Language, surrounding),
         };
@@ -65,5 +68,28 @@ internal static class LinkView
             authors.Add(ForAuthor(name, url, context.Publication.FindAuthor(name), context, surrounding));
         }
         return authors;
+    }
+
+    public static List<LinkModel> ListSections(Article article, PageContext context) =>
+        [
+            .. SectionAddresses
+                .LevelsInEdition(article)
+                .Zip(article.Section, (address, name) => ForSection(address, name, context)),
+        ];
+
+    public static List<LinkModel> ListTopics(Article article, PageContext context)
+    {
+        var topics = new List<LinkModel>();
+        foreach (var topic in context.Site.GetTaxonomy().RemoveHiddenTopics(article).Topics)
+            if (ListNames.Topic(SectionAddresses.EditionOf(article), topic) is { } list)
+                topics.Add(Create(topic, ListNames.PathOf(list)));
+        return [.. topics.DistinctBy(topic => topic.Url)];
+    }
+
+    private static LinkModel ForProfile(string url)
+    {
+        var host = new Uri(url).Host;
+        var name = host.StartsWith("www.", StringComparison.Ordinal) ? host[4..] : host;
+        return Create(name, url, SafeHtml.Attribute("rel", "external noopener"));
     }
 }

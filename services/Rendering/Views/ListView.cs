@@ -7,6 +7,7 @@ using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -142,9 +143,22 @@ internal static class ListView
         // Editors describe lists in the first edition's language.
         var ofSite = PageLayout.LangAttributes(context.Site.Language, strings);
         var below = list.Below.Select(section => LinkView.ForSection(section, context, strings) with { Colour = null });
+        var kind = GetKind(list);
+        var term = list.Section is null ? null : context.Publication.SectionTerms.Find(list.Section.Address);
+        if (kind == "topic")
+            term = context.Site.GetTaxonomy().Find(TermKind.Topic, NameKey.Create(list.Name));
         return new()
         {
             Title = list.Name,
+            Kind = kind,
+            Picture = TermPictures.Find(term) is { } file
+                ? new()
+                {
+                    Url = file.Path,
+                    Width = Term.PictureWidth,
+                    Height = Term.PictureHeight,
+                }
+                : null,
             Lang = PageLayout.LangAttributes(list.Language, strings),
             Kicker = list.Kind,
             Parents = [.. Steps(list, context).SkipLast(1).Select(step => LinkView.Create(step.Name, step.Path))],
@@ -159,6 +173,15 @@ internal static class ListView
             LinksLabel = list.Kind ?? strings.Subsections,
         };
     }
+
+    private static string GetKind(ListPage list) =>
+        list switch
+        {
+            { IsByTime: true } => "latest",
+            { Kind: null } => "section",
+            _ when list.Tag.StartsWith(ListNames.TopicPrefix, StringComparison.Ordinal) => "topic",
+            _ => "author",
+        };
 
     // The parent sections, outermost first, then the list itself.
     private static IReadOnlyList<(string Name, string Path)> Steps(ListPage list, PageContext context) =>

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -11,14 +12,14 @@ internal static class MediaView
     /// A picture with caption and credit. The lead picture is loaded at once, all others when they come near the
     /// visible part.
     /// </summary>
-    public static SafeHtml Figure(Picture picture, UiStrings strings, bool isLead) =>
+    public static SafeHtml Figure(Picture picture, UiStrings strings, bool isLead, PicturePlacement? place = null) =>
         Component.Render(
             "figure",
             strings,
             new
             {
-                Classes = Classes(picture, isLead),
-                Image = RenderImage(picture, isLead),
+                Classes = Classes(picture, isLead, place),
+                Image = RenderImage(picture, isLead, place),
                 Pause = AnimationView.RenderPause(picture, strings),
                 picture.Caption,
                 picture.Credit,
@@ -26,10 +27,15 @@ internal static class MediaView
         );
 
     /// <summary>The lead picture. If the article has <paramref name="others"/>, it is the first of them all.</summary>
-    public static SafeHtml Lead(Picture lead, IReadOnlyList<Picture> others, UiStrings strings) =>
+    public static SafeHtml Lead(
+        Picture lead,
+        IReadOnlyList<Picture> others,
+        UiStrings strings,
+        PicturePlacement? place = null
+    ) =>
         PictureView.HasOwnCopy(lead) && CountShown(others) is > 0 and var more
-            ? GalleryFigure(lead, 1, 1 + more, strings, isLead: true)
-            : Figure(lead, strings, isLead: true);
+            ? GalleryFigure(lead, 1, 1 + more, strings, isLead: true, place)
+            : Figure(lead, strings, isLead: true, place);
 
     /// <summary>
     /// Pictures that are neither the lead nor in the text. Each has an address of its own, at which the stylesheet
@@ -62,7 +68,14 @@ internal static class MediaView
 
     private static int CountShown(IReadOnlyList<Picture> pictures) => pictures.Count(PictureView.HasOwnCopy);
 
-    private static SafeHtml GalleryFigure(Picture picture, int number, int count, UiStrings strings, bool isLead) =>
+    private static SafeHtml GalleryFigure(
+        Picture picture,
+        int number,
+        int count,
+        UiStrings strings,
+        bool isLead,
+        PicturePlacement? place = null
+    ) =>
         Component.Render(
             "gallery-figure",
             strings,
@@ -73,8 +86,8 @@ internal static class MediaView
                 isLead,
                 NumberText = strings.FormatNumber(number),
                 CountText = strings.FormatNumber(count),
-                Classes = Classes(picture, isLead),
-                Image = RenderImage(picture, isLead),
+                Classes = Classes(picture, isLead, place),
+                Image = RenderImage(picture, isLead, place),
                 Pause = AnimationView.RenderPause(picture, strings),
                 picture.Alt,
                 picture.Caption,
@@ -82,11 +95,16 @@ internal static class MediaView
             }
         );
 
-    private static SafeHtml RenderImage(Picture picture, bool isLead) =>
-        AnimationView.Render(picture, isLead ? PicturePlacement.Lead : PicturePlacement.Text, picture.Alt);
+    private static SafeHtml RenderImage(Picture picture, bool isLead, PicturePlacement? place) =>
+        AnimationView.Render(picture, place ?? (isLead ? PicturePlacement.Lead : PicturePlacement.Text), picture.Alt);
 
-    private static string? Classes(Picture picture, bool isLead) =>
-        (isLead, PictureView.HasOwnCopy(picture) && PictureView.IsPortrait(picture)) switch
+    private static string? Classes(Picture picture, bool isLead, PicturePlacement? place) =>
+        (
+            isLead,
+            place?.Ratio is null or AspectRatio.Original
+                && PictureView.HasOwnCopy(picture)
+                && PictureView.IsPortrait(picture)
+        ) switch
         {
             (true, true) => "leading tall",
             (true, false) => "leading",

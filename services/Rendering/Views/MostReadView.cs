@@ -16,6 +16,7 @@ internal static class MostReadView
             Path = path,
             Model = new ListModel
             {
+                Kind = "most_read",
                 Title = context.Strings.MostRead,
                 IsRanking = true,
                 Cards = CardView.Create(articles, context, CardStyle.Row),

@@ -196,6 +196,7 @@ internal static class SearchView
             Extract = RenderMarks(hit.ExtractHtml),
             Url = hit.Path,
             Lang = PageLayout.LangAttributes(hit.Language, context.Strings),
+            Sponsorship = sponsor,
             Kicker = sponsor ?? hit.Section?.LastOrDefault(),
             // The article's path begins with its section.
             Colour = context.Publication.ColourClassOf(Uri.UnescapeDataString(hit.Path.TrimStart('/'))),

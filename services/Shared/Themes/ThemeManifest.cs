@@ -14,6 +14,7 @@ public sealed record ThemeManifest
 
     public const int MaxSettings = 50;
     private const int MaxLists = 12;
+    private const int MaxTemplates = 12;
     private const int MaxName = 80;
 
     private static readonly JsonSerializerOptions Handwritten = new(JsonDefaults.Options)
@@ -47,6 +48,9 @@ public sealed record ThemeManifest
     /// <summary>The labels of its layouts for blocks, by key. Without any it has those of the built-in theme.</summary>
     public Dictionary<string, string> Layouts { get; init; } = [];
 
+    /// <summary>The labels of its templates for editors, by <c>article</c> or <c>page</c> and key.</summary>
+    public Dictionary<string, Dictionary<string, string>> Templates { get; init; } = [];
+
     public ThemeStyles Styles { get; init; }
 
     public ColourScheme ColourScheme { get; init; }
@@ -60,6 +64,13 @@ public sealed record ThemeManifest
         }
         catch (JsonException exception)
         {
+            if (exception.Path?.Split('.') is ["$", "settings", var key, "type"])
+            {
+                var types = string.Join(", ", Enum.GetNames<ThemeSettingType>()).ToLowerInvariant();
+                return new Problem(
+                    $"{FileName}:{exception.LineNumber + 1}: settings, {key}: give one of these types: {types}."
+                );
+            }
             return new Problem(
                 $"{FileName}:{exception.LineNumber + 1}: cannot read {exception.Path}. "
                     + "Check the commas and brackets, and compare the field's name and type with the theme reference."
@@ -95,6 +106,13 @@ public sealed record ThemeManifest
             return "text: give each language an object with its texts.";
         if (Layouts.Any(layout => !IsKey(layout.Key) || string.IsNullOrWhiteSpace(layout.Value)))
             return "layouts: give each a key of letters, digits and underscores, and a label.";
+        foreach (var (kind, labels) in Templates)
+        {
+            if (kind is not ("article" or "page") || labels is not { Count: <= MaxTemplates })
+                return $"templates: give article or page, each with at most {MaxTemplates} templates.";
+            if (labels.Any(label => !IsKey(label.Key) || string.IsNullOrWhiteSpace(label.Value)))
+                return $"templates, {kind}: give each a key of letters, digits and underscores, and a label.";
+        }
         if (Lists.Count > MaxLists)
             return $"give at most {MaxLists} lists.";
         foreach (var (key, list) in Lists)
@@ -112,6 +130,8 @@ public sealed record ThemeManifest
                 return $"settings, {key}: give its type and its label.";
             if (setting is { Type: ThemeSettingType.Picture, Default: not null })
                 return $"settings, {key}: a picture has no default. Let the template fall back to an asset.";
+            if (setting.Type != ThemeSettingType.Number && (setting.Min ?? setting.Max) is not null)
+                return $"settings, {key}: only a number has min and max.";
             if (setting.FindProblem(setting.Choose(null)) is { } problem)
                 return $"settings, {key}, default: {problem}";
         }

@@ -17,6 +17,9 @@ public static class ThemePaths
     public static bool IsTemplate(string path) =>
         path.Split('/')[0] is "templates" or "partials" && path.EndsWith(".liquid", StringComparison.Ordinal);
 
+    /// <summary>The file of a template that editors can choose for an article or a page.</summary>
+    public static string GetCustomTemplate(string kind, string key) => $"templates/{kind}-{key}.liquid";
+
     public static bool IsAsset(string path) =>
         path.StartsWith(Assets, StringComparison.Ordinal) && FindMediaType(path) is not null;
 

@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Broadsheet.Themes;
 
@@ -7,15 +9,42 @@ public sealed record ThemeSetting
 {
     private const int MaxLength = 500;
 
-    public required ThemeSettingType Type { get; init; }
+    private readonly ThemeSettingType declared;
+
+    [JsonIgnore]
+    public ThemeSettingType Type => Format ?? declared;
+
+    /// <summary>Its type. Those that release 0.5 could not read after a rollback are written as text.</summary>
+    [JsonPropertyName("type")]
+    public required ThemeSettingType BasicType
+    {
+        get => declared > ThemeSettingType.Picture ? ThemeSettingType.Text : declared;
+        init => declared = value;
+    }
+
+    /// <summary>The exact type of such a text.</summary>
+    public ThemeSettingType? Format
+    {
+        get => declared > ThemeSettingType.Picture ? declared : field;
+        init;
+    }
 
     /// <summary>Its name in the newsroom.</summary>
     public required string Label { get; init; }
 
+    /// <summary>A hint below its field.</summary>
+    public string? Help { get; init; }
+
+    /// <summary>The lowest value of a number.</summary>
+    public int? Min { get; init; }
+
+    /// <summary>The highest value of a number.</summary>
+    public int? Max { get; init; }
+
     /// <summary>The values of a choice.</summary>
     public IReadOnlyList<string>? Options { get; init; }
 
-    /// <summary>Text, or true or false for a switch. Without it, a choice has its first option.</summary>
+    /// <summary>Text, a number, or true or false for a switch. Without it, a choice has its first option.</summary>
     public JsonElement? Default { get; init; }
 
     /// <summary>The stored value, or the default if there is none or another version of the theme left it.</summary>
@@ -36,10 +65,32 @@ public sealed record ThemeSetting
             ThemeSettingType.Choice when !Options.Contains(value) => $"give one of {string.Join(", ", Options)}.",
             ThemeSettingType.Switch when value is not ("true" or "false") => "give true or false.",
             ThemeSettingType.Colour when !IsColour(value) => "give a colour such as #1a4d8f.",
+            ThemeSettingType.Number => FindNumberProblem(value),
+            ThemeSettingType.Url when value.Length > 0 && !IsUrl(value) =>
+                "give a URL that begins with https://, mailto: or tel:, or a path such as /about.",
             _ when value.Length > MaxLength => $"give at most {MaxLength} characters.",
             _ => null,
         };
 
     private static bool IsColour(string value) =>
         value is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit);
+
+    private static bool IsUrl(string value)
+    {
+        if (value.Any(sign => char.IsWhiteSpace(sign) || sign == '\\'))
+            return false;
+        if (value[0] == '/')
+            return value is not [_, '/', ..];
+        return Uri.TryCreate(value, UriKind.Absolute, out var url)
+            && url.Scheme is "https" or "http" or "mailto" or "tel";
+    }
+
+    private string? FindNumberProblem(string value)
+    {
+        if (!int.TryParse(value, CultureInfo.InvariantCulture, out var number))
+            return "give a whole number.";
+        if (number < Min)
+            return $"give at least {Min}.";
+        return number > Max ? $"give at most {Max}." : null;
+    }
 }

@@ -11,4 +11,9 @@ public enum ThemeSettingType
     Switch,
     Colour,
     Picture,
+    Number,
+    Url,
+    Section,
+    Topic,
+    Author,
 }

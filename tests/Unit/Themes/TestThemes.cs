@@ -18,9 +18,14 @@ internal static class TestThemes
     public static ThemePackage Create(params (string Path, string Text)[] files) =>
         ThemeZip.Read(Zip([.. files, ("theme.json", Manifest)])).Value!;
 
+    public static (string, string) Declare(string fields) => ("theme.json", $"{Manifest[..^1]},{fields}}}");
+
+    public static string ReadBuiltIn(string path) => Encoding.UTF8.GetString(ShippedThemes.BuiltIn.Files[path]);
+
+    /// <summary>A theme of fragments, which may leave out required parts.</summary>
     public static Theme Parse(params (string Path, string Text)[] files)
     {
         var package = Create(files);
-        return new(package.Version, package.Files) { TimeLimit = TimeSpan.FromMinutes(1) };
+        return new(package.Version, package.Files) { TimeLimit = TimeSpan.FromMinutes(1), OnMissingPart = _ => { } };
     }
 }

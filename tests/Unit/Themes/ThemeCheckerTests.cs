@@ -21,10 +21,22 @@ public sealed class ThemeCheckerTests
     [InlineData("services/Shared/Themes/Shipped/channel")]
     [InlineData("services/Shared/Themes/Shipped/journal")]
     [InlineData("services/Shared/Themes/Shipped/starter")]
-    // Names every variable and partial of contract 1. It stands for the themes of sites, so it never changes.
-    [InlineData("tests/Unit/Themes/Contract1")]
     public void It_has_every_required_part_and_keeps_markup_in_every_field_as_text(string folder) =>
         AssertClean(ThemeFolder.Read(Path.Combine(ProjectReferenceTests.RepositoryRoot, folder)).Value!);
+
+    // Names every variable and partial of contract 1. It stands for the themes of sites, so it never changes.
+    [Fact]
+    public void A_theme_of_an_earlier_release_passes_and_learns_of_blocks()
+    {
+        var folder = Path.Combine(ProjectReferenceTests.RepositoryRoot, "tests/Unit/Themes/Contract1");
+        var report = ThemeChecker.Check(ThemeFolder.Read(folder).Value!);
+        Assert.Empty(report.Errors);
+        Assert.Collection(
+            report.Warnings,
+            warning => Assert.Contains("site.footer_links", warning),
+            warning => Assert.Contains("home.blocks", warning)
+        );
+    }
 
     [Fact]
     public void The_tutorials_theme_passes()
@@ -91,7 +103,13 @@ public sealed class ThemeCheckerTests
     [Fact]
     public void A_repeated_headline_and_a_value_within_quotation_marks_pass() =>
         AssertClean(
-            Create((Footer, """<a href="/search?q={{ page.title | append: "=" }}">x={{ article.headline }}</a>"""))
+            Create(
+                (
+                    Footer,
+                    ReadBuiltIn(Footer)
+                        + """<a href="/search?q={{ page.title | append: "=" }}">x={{ article.headline }}</a>"""
+                )
+            )
         );
 
     [Fact]
@@ -100,7 +118,7 @@ public sealed class ThemeCheckerTests
         var report = ThemeChecker.Check(
             Create(
                 ("assets/theme.css", "@import 'https://fonts.example/a';\na { background: url(lost.png?v=1) }"),
-                (Footer, "<p style='color: red'>"),
+                (Footer, ReadBuiltIn(Footer) + "<p style='color: red'>"),
                 ("templates/post.liquid", ""),
                 ("templates/post.hbs", "")
             )

@@ -38,6 +38,7 @@ internal static class ThemeReference
             _ when type == typeof(int?) => "number",
             { GenericTypeArguments: [var item] } when Describe(item) is { } name => "list of " + name,
             { GenericTypeArguments: [_, { Name: "String" or "Object" or "FluidValue" }] } => "values by key",
+            { GenericTypeArguments: [_, var value] } when IsModel(value) => Describe(value) + " by key",
             _ when IsModel(type) => $"[{GetTitle(type)}](#{GetTitle(type).ToLowerInvariant()})",
             _ => null,
         };

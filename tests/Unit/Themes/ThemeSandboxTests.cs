@@ -90,6 +90,7 @@ public sealed class ThemeSandboxTests
         var after = before with
         {
             Standfirst = Secret,
+            Topics = [Secret],
             Bylines = [new() { Name = Secret }],
             Pictures = [before.Pictures[0] with { Credit = Secret }],
         };
@@ -118,6 +119,11 @@ public sealed class ThemeSandboxTests
     [InlineData("{% capture b %}a<b>b</b><script>c{% endcapture %}{{ b | strip_html }}", "ab")]
     [InlineData("{% if article.body contains 'Words' and h contains '<i>' %}yes{% endif %}", "yes")]
     [InlineData("{{ article.published | date: '%Y %H:%M' }}", "2026 11:59")]
+    [InlineData("{{ '<b>a</b> x<y' | strip_html }}", "a x&lt;y")]
+    [InlineData("{{ '1 < 2 > 0' | strip_html }}", "1 &lt; 2 &gt; 0")]
+    [InlineData("{{ '&lt;p&gt; & <' | escape_once }}", "&lt;p&gt; &amp; &lt;")]
+    [InlineData("{{ 'a' | base64_encode }} {{ 'PGk-' | base64_url_safe_decode }}", "YQ== &lt;i&gt;")]
+    [InlineData("{% increment n %}{{ n }}", "01")]
     public void Filters_encode_text_exactly_once(string template, string expected)
     {
         var context = new PageContext(Site, [])

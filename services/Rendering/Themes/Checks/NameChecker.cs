@@ -33,7 +33,7 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
     ];
 
     private readonly Dictionary<(string File, string Name), HashSet<Type>> variables = [];
-    private readonly HashSet<string> rendered = [.. Theme.BuiltIn.Templates.Keys];
+    private readonly HashSet<string> rendered = [.. Theme.BuiltIn.Templates.Keys, .. theme.CustomTemplates];
     private readonly List<Finding> findings = [];
     private TemplateFile file = null!;
     private int offset;
@@ -64,6 +64,12 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
                 break;
             case CaptureStatement capture:
                 Declare(file.Path, capture.Identifier, [typeof(string)]);
+                break;
+            case IncrementStatement { Identifier: { } counter }:
+                Declare(file.Path, counter, [typeof(int)]);
+                break;
+            case DecrementStatement { Identifier: { } counter }:
+                Declare(file.Path, counter, [typeof(int)]);
                 break;
             case IncludeStatement:
                 Report("use render instead of include, and pass the partial its variables.");
@@ -121,7 +127,10 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
         var unused = theme
             .Templates.Keys.Except(rendered)
             .Select(path => $"{path}: no page uses this file. Check its name.");
-        return new([.. errors], [.. unused]);
+        var missing = theme
+            .CustomTemplates.Except(theme.Templates.Keys)
+            .Select(path => $"{ThemeManifest.FileName}: templates: {path} is missing.");
+        return new([.. errors, .. missing], [.. unused]);
     }
 
     // Readers would get the model's debugging text.

@@ -13,17 +13,22 @@ internal sealed class PageChecker(SamplePage sample, string html)
     private readonly IDocument document = new HtmlParser().ParseDocument(html);
     private readonly string template = $"templates/{sample.Template}.liquid";
 
+    public bool HasMenu => Has($"a[href='{SampleContent.MenuUrl}']");
+
+    public bool HasSignup => !sample.Page.HasSignupBlock && Has("input[name=newsletter]");
+
     /// <summary>Marks the components that a theme must place, also those that are empty on the sample.</summary>
     public static WebPage MarkComponents(WebPage page) =>
         page with
         {
-            Main = Mark(page.Main, "content"),
+            Main = page.Model is null ? Mark(page.Main, "content") : page.Main,
             Model = page.Model switch
             {
                 HomeModel home => home with { Sponsor = Mark(home.Sponsor, "home.sponsor") },
                 ArticleModel article => article with
                 {
                     Lead = Mark(article.Lead, "article.lead"),
+                    RenderLead = article.RenderLead is { } render ? place => Mark(render(place), "article.lead") : null,
                     BeforeBody = Mark(article.BeforeBody, "article.before_body"),
                     Body = Mark(article.Body, "article.body"),
                     Notes = Mark(article.Notes, "article.notes"),
@@ -82,12 +87,17 @@ internal sealed class PageChecker(SamplePage sample, string html)
             yield return $"{Layout}: without {{{{ page.breaking }}}} in the masthead, readers see no breaking news.";
         if (!Has("a[href^='/_account/me']"))
             yield return $"{Layout}: without site.reader_links in the masthead, members cannot find their account.";
+        if (!Has($"a[href='{SampleContent.ImprintUrl}']"))
+            yield return $"{Layout}: without site.footer_links, readers find no imprint or other legal page.";
         if (document.QuerySelectorAll("h1").Length != 1)
             yield return $"{template}: the page should have exactly one h1.";
-        if (sample.Page.Model is ArticleModel && !Has(".story .body"))
-            yield return $"{template}: give the article's element the class story, which pictures and players need.";
+        if (sample.Page.Model is ArticleModel && !Has(".story .body, [data-story] .body"))
+            yield return $"{template}: give the article's element data-story, which pictures and players need.";
         if (sample.Page.Model is HomeModel home && home.Top.Any(card => !Has($"main a[href='{card.Url}']")))
             yield return $"{template}: it leaves out some of home.top, so editors cannot rely on their front.";
+        var blocks = (sample.Page.Model as HomeModel)?.Blocks ?? (sample.Page.Model as ListModel)?.Blocks ?? [];
+        foreach (var block in blocks.Where(block => block.Cards is [var first, ..] && !Has($"a[href='{first.Url}']")))
+            yield return $"{template}: it leaves out the stories of a block with the layout {block.Layout}.";
     }
 
     private static SafeHtml Mark(SafeHtml component, string name) =>

@@ -16,6 +16,9 @@ internal static class SampleContent
 
     public const string SponsorName = "Bakehouse";
 
+    public const string MenuUrl = "/sample-menu";
+    public const string ImprintUrl = "/sample-imprint";
+
     public static readonly DateTimeOffset Now = new(2026, 5, 3, 12, 0, 0, TimeSpan.Zero);
 
     private static readonly Picture Photo = new()
@@ -37,7 +40,8 @@ internal static class SampleContent
             Footer = Markup,
             Rights = Markup,
             Editions = [new() { Language = "de" }],
-            Menu = [new() { Name = Markup, Address = "/about" }],
+            Menu = [new() { Name = Markup, Address = MenuUrl }],
+            Links = [new() { Name = Markup, Address = ImprintUrl }],
             Authors =
             [
                 new()

@@ -47,7 +47,12 @@ internal static class SamplePages
             Description = Markup,
             Below = context.Navigation,
         };
-        var author = list with { Kind = context.Strings.Author, Author = new(Markup, Markup, null) };
+        var profile = new AuthorProfile(Markup, Markup, null)
+        {
+            Website = "https://example.org/",
+            Links = ["https://example.org/writer"],
+        };
+        var author = list with { Kind = context.Strings.Author, Author = profile };
         var related = new RelatedContent { SameStory = articles[1..3], Related = articles[3..7] };
         // A page may repeat its own headline, and needs its label only once.
         var own = first with

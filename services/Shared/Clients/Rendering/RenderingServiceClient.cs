@@ -89,6 +89,13 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
             cancellation
         );
 
+    /// <summary>Renders sample pages with other values of a theme's settings.</summary>
+    public Task<Result<ThemeReport>> TryThemeAsync(ThemeTrial trial, CancellationToken cancellation) =>
+        SendAsync<ThemeReport>(
+            new(HttpMethod.Post, ThemeTrial.Path, trial) { Timeout = TimeSpan.FromSeconds(20) },
+            cancellation
+        );
+
     public Task<Result<TierUsage>> CountTiersAsync(CancellationToken cancellation) =>
         PostAsync<TierUsage>(TierUsage.Path, new { }, cancellation);
 
