@@ -23,6 +23,9 @@ public static class ThemeChecker
     // An upload waits 20 seconds for the whole check.
     private static readonly TimeSpan TimeForOptions = TimeSpan.FromSeconds(8);
 
+    // So that the report of an ordinary theme does not depend on the machine's load.
+    private const int AlwaysTried = 8;
+
     private const int Attempts = 3;
 
     public static ThemeReport Check(ThemePackage package)
@@ -99,10 +102,12 @@ public static class ThemeChecker
             return;
         }
         var start = Stopwatch.GetTimestamp();
+        var tried = 0;
         foreach (var (key, setting) in theme.Version.Manifest.Settings)
         foreach (var value in ListValues(setting).Except([setting.Choose(null)]))
         {
-            if (Stopwatch.GetElapsedTime(start) > TimeForOptions)
+            tried++;
+            if (tried > AlwaysTried && Stopwatch.GetElapsedTime(start) > TimeForOptions)
             {
                 warnings.Add($"{ThemeManifest.FileName}: there was no time to try all values, from {key} on.");
                 return;
