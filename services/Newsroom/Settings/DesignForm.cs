@@ -30,6 +30,7 @@ internal sealed class DesignForm(IFormCollection form, SettingsClient api)
         return typed with
         {
             Logo = await ReadPictureAsync("logo"),
+            DarkLogo = form.ContainsKey("darkLogo") ? await ReadPictureAsync("darkLogo") : null,
             Icon = await ReadPictureAsync("icon"),
             EditionLogos = basis.EditionLogos is null ? null : logos,
             Fonts =

@@ -49,6 +49,7 @@ internal static class SettingsForm
             Channels = SettingsGroup.Find(form)?.Fields.Contains("channels") == true ? ReadChannels(form) : null,
             Menu = ReadLinks(form, "menu"),
             Links = ReadLinks(form, "links"),
+            Profiles = SettingsGroup.Find(form) is null ? null : ReadLinks(form, "profiles"),
             Editions =
             [
                 .. Enumerable

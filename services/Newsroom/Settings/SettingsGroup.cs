@@ -6,7 +6,7 @@ namespace Broadsheet.Newsroom.Settings;
 public sealed record SettingsGroup(string Name, params IReadOnlyList<string> Fields)
 {
     public static SettingsGroup Identity { get; } =
-        new("identity", "name", "description", "logo", "editionLogos", "icon", "colour");
+        new("identity", "name", "description", "logo", "darkLogo", "editionLogos", "icon", "colour");
 
     public static SettingsGroup Design { get; } = new("design", "theme", "themeSettings", "css");
 
@@ -17,7 +17,7 @@ public sealed record SettingsGroup(string Name, params IReadOnlyList<string> Fie
         Identity,
         Design,
         Fonts,
-        new("navigation", "menu", "footer", "rights", "links"),
+        new("navigation", "menu", "footer", "rights", "links", "profiles"),
         new("languages", "language", "timeZone", "editions", "translateDefaultSection"),
         new("live", "channels") { Place = NavigationPlace.Connections },
         new("services", "verification", "files", "adsTxt", "embedHosts", "analytics", "analyticsHosts", "aiTraining")

@@ -16,7 +16,7 @@ internal static class SettingsRoutes
 
     private const string PageUrl = "/newsroom/settings";
 
-    // Thirty links in two lists, each with a name for thirty editions.
+    // Thirty links in three lists, each with a name for thirty editions.
     public const int MaxFields = 4096;
 
     // Pictures and fonts stay in memory, because a container's disk may be read-only.

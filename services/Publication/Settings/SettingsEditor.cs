@@ -175,12 +175,16 @@ internal sealed class SettingsEditor(
             logo is null && values.Logo is { Length: > 0 } ? "logo"
             : icon is null && values.Icon is { Length: > 0 } ? "icon"
             : null;
+        if (await FindPictureAsync(values.DarkLogo) is { } darkLogo)
+            pictures.Value.Add(darkLogo);
+        else if (values.DarkLogo is { Length: > 0 })
+            missing ??= "darkLogo";
         return missing is null
             ? new StoredSettings(values)
             {
                 Logo = logo,
                 Icon = icon,
-                Pictures = pictures.Value,
+                Pictures = [.. pictures.Value.DistinctBy(picture => picture.Id)],
             }
             : new Problem(
                 $"{missing}: there is no such picture. Upload it to /api/site/settings/pictures and give its id."

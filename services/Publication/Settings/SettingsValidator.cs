@@ -41,6 +41,7 @@ internal static class SettingsValidator
         ?? OutsideServices.FindProblem(own)
         ?? CheckList("menu", own.Menu, CheckLink)
         ?? CheckList("links", own.Links, CheckLink)
+        ?? CheckList("profiles", own.Profiles, CheckLink)
         ?? CheckList("newsletters", own.Newsletters, _ => null)
         ?? (NewsletterOptions.FindProblem(own.Newsletters ?? []) is { } problem ? $"newsletters, {problem}" : null)
         ?? CheckList("channels", own.Channels, _ => null)

@@ -28,6 +28,9 @@ public sealed record SiteSettings
     /// <summary>The same for the icon.</summary>
     public string? Icon { get; init; }
 
+    /// <summary>Id of an uploaded picture that replaces the logo on dark backgrounds.</summary>
+    public string? DarkLogo { get; init; }
+
     /// <summary>Main colour of the pages.</summary>
     public ColourOptions? Colour { get; init; }
 
@@ -69,6 +72,9 @@ public sealed record SiteSettings
 
     /// <summary>Links in the footer.</summary>
     public IReadOnlyList<LinkOptions>? Links { get; init; }
+
+    /// <summary>Links to the publication's profiles on other sites, such as social networks.</summary>
+    public IReadOnlyList<LinkOptions>? Profiles { get; init; }
 
     /// <summary>Whether crawlers may collect texts to train language models.</summary>
     public bool? AiTraining { get; init; }
@@ -129,6 +135,7 @@ public sealed record SiteSettings
             TimeZone = site.TimeZone,
             Logo = Path.GetFileName(site.Logo) ?? "",
             Icon = Path.GetFileName(site.Icon) ?? "",
+            DarkLogo = site.Design.DarkLogo,
             Colour = site.Colour,
             Typeface = site.Typeface,
             Css = site.Css ?? "",
@@ -143,6 +150,7 @@ public sealed record SiteSettings
             Footer = site.Footer ?? "",
             Rights = site.Rights ?? "",
             Links = site.Links,
+            Profiles = site.Design.Profiles,
             AiTraining = site.AiTraining,
             InterfaceText = site.InterfaceText,
             AdsTxt = site.AdsTxt ?? "",

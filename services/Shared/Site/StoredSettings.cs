@@ -15,7 +15,7 @@ public sealed record StoredSettings(SiteSettings Values)
     /// <summary>The picture that <see cref="SiteSettings.Icon"/> names.</summary>
     public SitePicture? Icon { get; init; }
 
-    /// <summary>The logos of editions, and the pictures in the active theme's settings.</summary>
+    /// <summary>The dark logo, the logos of editions, and the pictures in the active theme's settings.</summary>
     public IReadOnlyList<SitePicture> Pictures { get; init; } = [];
 
     /// <summary>Languages whose edition any version has changed. Storage moves their articles.</summary>
@@ -49,6 +49,8 @@ public sealed record StoredSettings(SiteSettings Values)
             ThemeSettings = values.ThemeSettings ?? [],
             Fonts = values.Fonts ?? [],
             EditionLogos = values.EditionLogos ?? [],
+            DarkLogo = values.DarkLogo ?? "",
+            Profiles = values.Profiles?.Select(CopyLink).ToList() ?? [],
             Pictures = Pictures,
         };
         site.Footer = ChooseText(values.Footer, site.Footer);
