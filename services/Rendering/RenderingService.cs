@@ -62,6 +62,9 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
         builder.Services.AddSingleton<PageEvictor>();
+        builder.Services.AddJob<SubsectionMenus>(SubsectionMenus.Schedule, (menus, stopping) =>
+            menus.RefreshAsync(stopping)
+        );
         builder.Services.AddSingleton<IBackgroundJob>(services => services.GetRequiredService<PageEvictor>());
         builder.Services.TryAddSingleton<PictureRules>();
         builder.Services.AddSingleton<IReadModel, PictureFilter>();

@@ -17,7 +17,8 @@
   };
   const after = post =>
     post.nextElementSibling ||
-    (post.parentElement === top ? list : list.nextElementSibling || document.querySelector('.story footer'));
+    (post.parentElement === top ? list : list.nextElementSibling) ||
+    document.querySelector(':is([data-story], .story) footer');
   const remove = post => settle(after(post), () => post.remove());
 
   // The element before which a post belongs; null if it belongs on another page.

@@ -201,7 +201,7 @@
       if (await caches.delete(shelf)) return mark(false);
       mark(true);
       // Pictures further down are loaded now: which file a browser takes is known only then.
-      const pictures = all('.story img');
+      const pictures = all(':is([data-story], .story) img');
       await Promise.all(
         pictures.map(picture => {
           picture.loading = 'eager';
@@ -290,15 +290,16 @@
   // Puts the current content of a list in place. The article that is being read stays where it is on the screen.
   const load = async () =>
     new DOMParser().parseFromString(await (await fetch(location.href, { cache: 'no-cache' })).text(), 'text/html');
-  const cardsIn = page => all('main .card', page).filter(card => card.querySelector('h3 a'));
+  const linkIn = card => card.querySelector(':is(h2, h3) a') || card.querySelector('h2, h3')?.closest('a');
+  const cardsIn = page => all('main :is([data-card], .card)', page).filter(linkIn);
   const refresh = async () => {
     const now = await load(),
       place = () => cardsIn(document).find(card => card.getBoundingClientRect().top > 0),
       read = scrollY > 200 && place(),
       top = read && read.getBoundingClientRect().top,
-      id = read && idIn(read.querySelector('h3 a').pathname);
+      id = read && idIn(linkIn(read).pathname);
     document.querySelector('main').replaceWith(now.querySelector('main'));
-    const same = id && document.querySelector(`main h3 a[href$="-${id}"]`)?.closest('.card');
+    const same = id && cardsIn(document).find(card => idIn(linkIn(card).pathname) === id);
     if (same) scrollBy({ top: same.getBoundingClientRect().top - top, behavior: 'instant' });
     waiting.clear();
     hide();
@@ -358,7 +359,7 @@
     // Articles of an archive that was imported meanwhile are not news: the limit is two hours, as on the server.
     for (const card of cardsIn(now))
       if (Date.now() - Date.parse(card.querySelector('time')?.dateTime) < 72e5)
-        change({ id: idIn(card.querySelector('h3 a').pathname), kind: 'new' });
+        change({ id: idIn(linkIn(card).pathname), kind: 'new' });
   };
   const stop = () => {
     clearTimeout(retry);

@@ -46,7 +46,7 @@ internal sealed class PublicationProfile
     [
         .. "authors beside columns continued corrected dark day feature filters found front front-page full".Split(' '),
         .. "gallery heading large latest lead minor mirrored named notice opening opinion plain".Split(' '),
-        .. "dated few ranked rows strip sublinks thumbs tier view".Split(' '),
+        .. "dated few placed ranked rows strip sublinks thumbs tier view widget".Split(' '),
     ];
 
     // By language. Pages ask for them hundreds of times.
@@ -120,10 +120,9 @@ internal sealed class PublicationProfile
                 ? EmbeddedAssets.ReadText("signup.css")
                 : "";
         var channel = site.Channels.Count > 0 ? EmbeddedAssets.ReadText("channel.css") : "";
-        Style = (AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface) + signUp + channel)
-            is { Length: > 0 } rules
-            ? InlineStyle.Create(InlineStyle.Site.Text + rules)
-            : InlineStyle.Site;
+        var rules = AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface) + signUp + channel;
+        Style = rules is "" ? InlineStyle.Site : InlineStyle.Create(InlineStyle.Site.Text + rules);
+        BaseStyles = new(rules);
         OwnStyle = string.IsNullOrWhiteSpace(site.Css) ? null : InlineStyle.FromEditor(site.Css);
         var fonts = FontRules.BuildCss(site);
         TypeStyle = InlineStyle.Create(Typefaces.BuildCss(site.Typeface) + fonts);
@@ -157,6 +156,10 @@ internal sealed class PublicationProfile
             .EditionLogos.FirstOrDefault(logo => logo.Key.Equals(edition.Language, StringComparison.OrdinalIgnoreCase));
         return Pictures.GetValueOrDefault(own.Value ?? "") ?? Logo;
     }
+
+    /// <summary>The logo for dark backgrounds. It stands for the site's logo, not for an edition's own.</summary>
+    public Logo? FindDarkLogo(Edition edition) =>
+        FindLogo(edition) == Logo ? Pictures.GetValueOrDefault(site.GetDesign().DarkLogo) : null;
 
     public Logo? FindMailLogo(Edition edition) => FindLogo(edition) is { } logo ? mailLogos[logo] : null;
 
@@ -193,6 +196,9 @@ internal sealed class PublicationProfile
 
     /// <summary>The stylesheet with the publication's own colours.</summary>
     public InlineStyle Style { get; }
+
+    /// <summary>The same for other themes than the built-in one.</summary>
+    public BaseStyles BaseStyles { get; }
 
     /// <summary>The publication's own CSS. It is an element of its own, so a mistake spoils no other rule.</summary>
     public InlineStyle? OwnStyle { get; }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -13,6 +14,9 @@ namespace Broadsheet.Rendering.Layout;
 /// </summary>
 internal sealed partial class InlineStyle
 {
+    private InlineStyle? light;
+    private InlineStyle? dark;
+
     private InlineStyle(string text)
     {
         Text = text;
@@ -20,8 +24,9 @@ internal sealed partial class InlineStyle
         Hash = HashOf(text);
     }
 
-    /// <summary>The site's stylesheet, minified.</summary>
-    public static InlineStyle Site { get; } = Create(EmbeddedAssets.ReadText("site.css") + PlaceholderColours.Css);
+    /// <summary>The stylesheet of the built-in theme, minified.</summary>
+    public static InlineStyle Site { get; } =
+        Create(EmbeddedAssets.ReadText("site.css") + EmbeddedAssets.ReadText("built-in.css") + PlaceholderColours.Css);
 
     /// <summary>The CSS rules.</summary>
     public string Text { get; }
@@ -70,11 +75,61 @@ internal sealed partial class InlineStyle
                 .Any(selector => !Classes().Matches(selector).Any(name => classes.Contains(name.Groups[1].Value)));
     }
 
+    /// <summary>Replaces each selector, or drops it for null. A rule without selectors is dropped too.</summary>
+    public InlineStyle RewriteSelectors(Func<string, string?> rewrite)
+    {
+        return Create(EmptyGroups().Replace(Rules().Replace(Text, RewriteRule), ""));
+
+        string RewriteRule(Match rule)
+        {
+            var list = rule.Groups[1].Value;
+            var kept = string.Join(',', SplitSelectors(list).Select(rewrite).OfType<string>());
+            return kept is "" ? "" : kept + rule.Value[list.Length..];
+        }
+    }
+
+    public static IEnumerable<string> ListClasses(string selector) =>
+        Classes().Matches(selector).Select(name => name.Groups[1].Value);
+
+    /// <summary>The same rules with one colour scheme, whichever the reader's device prefers.</summary>
+    public InlineStyle ForScheme(ColourScheme scheme) =>
+        scheme switch
+        {
+            ColourScheme.Light => light ??= FixScheme("only light", "@media not all"),
+            ColourScheme.Dark => dark ??= FixScheme("dark", "@media screen"),
+            _ => this,
+        };
+
     /// <summary>The <c>style</c> element.</summary>
     public SafeHtml Element { get; }
 
     /// <summary>The same rules in a cascade layer, so that any rule of a theme wins whatever its selector.</summary>
     public InlineStyle Layered => field ??= new($"@layer base{{{Text}}}");
+
+    private InlineStyle FixScheme(string name, string darkQuery) =>
+        new(
+            DarkQuery()
+                .Replace(Text, darkQuery)
+                .Replace("color-scheme:light dark", "color-scheme:" + name, StringComparison.Ordinal)
+        );
+
+    private static IEnumerable<string> SplitSelectors(string list)
+    {
+        var start = 0;
+        var depth = 0;
+        foreach (var (place, sign) in list.Index())
+            if (sign is '(' or ')')
+                depth += sign == '(' ? 1 : -1;
+            else if (sign == ',' && depth == 0)
+            {
+                yield return list[start..place];
+                start = place + 1;
+            }
+        yield return list[start..];
+    }
+
+    [GeneratedRegex(@"@media ?\(prefers-color-scheme: ?dark\)", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex DarkQuery();
 
     [GeneratedRegex("</(?=style)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
     private static partial Regex EndTag();

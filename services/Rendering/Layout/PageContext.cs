@@ -7,6 +7,7 @@ using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
 using Broadsheet.Site.Legal;
 using Broadsheet.Site.Sponsors;
+using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -23,6 +24,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     /// <summary>All outermost sections with articles, also hidden and unlisted ones.</summary>
     public IReadOnlyList<Section> KnownSections { get; init; } = Navigation;
 
+    /// <summary>Lists the sections directly below one of the menu, hidden ones too, without a query.</summary>
+    public Func<string, IReadOnlyList<Section>> ListSubsections { get; init; } = _ => [];
+
     /// <summary>Values derived from the configuration.</summary>
     public PublicationProfile Publication { get; } = PublicationProfile.For(Site);
 
@@ -34,6 +38,14 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
 
     /// <summary>The theme that writes the page.</summary>
     public Theme Theme { get; init; } = Theme.BuiltIn;
+
+    /// <summary>The theme's colour scheme, or the light one if the owner has switched its dark mode off.</summary>
+    public ColourScheme ColourScheme =>
+        Theme.Version.Manifest.ColourScheme switch
+        {
+            ColourScheme.Auto when FindThemeSetting("allow_dark_mode") == "false" => ColourScheme.Light,
+            var declared => declared,
+        };
 
     /// <summary>The edition that the page belongs to.</summary>
     public Edition Edition { get; init; } = PublicationProfile.For(Site).First;
@@ -82,6 +94,14 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     {
         var address = SectionAddresses.ForPath(Edition.Segment, page);
         return Edition.PathPrefix + (KnownSections.Any(section => section.Address == address) ? "/_" : "/") + page;
+    }
+
+    /// <summary>The value of a setting of the theme; null if the theme has no such setting.</summary>
+    public string? FindThemeSetting(string key)
+    {
+        var manifest = Theme.Version.Manifest;
+        var stored = Site.GetDesign().ThemeSettings.GetValueOrDefault(manifest.Name)?.GetValueOrDefault(key);
+        return manifest.Settings.GetValueOrDefault(key)?.Choose(stored);
     }
 
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>

@@ -1,6 +1,7 @@
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
+using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -79,20 +80,33 @@ internal static class PageLayout
         var edition = context.Edition;
         var title = page.Title is null ? edition.Name : $"{page.Title} | {edition.Name}";
         var verification = (page.IsHome ? context.OutsideTags?.Verification : null) ?? SafeHtml.None;
+        var schemeTags = GetSchemeTags(context.ColourScheme);
         var styles = PageStyles.Render(context, page);
         return SafeHtml.Format(
             $"""
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <title>{title}</title>
-            {Description(page.Description ?? edition.Description)}<meta name="color-scheme" content="light dark">
-            <meta name="theme-color" content="#fdfcf9" media="(prefers-color-scheme: light)">
-            <meta name="theme-color" content="#131518" media="(prefers-color-scheme: dark)">
+            {Description(page.Description ?? edition.Description)}{SafeHtml.FromTrusted(schemeTags)}
             {styles}<link rel="icon" href="{context.Publication.Icon.Path}" type="{context.Publication.Icon.MediaType}">
             {HeadView.Render(context, page)}{verification}{context.OutsideTags?.Analytics ?? SafeHtml.None}
             """
         );
     }
+
+    private static string GetSchemeTags(ColourScheme scheme) =>
+        scheme switch
+        {
+            ColourScheme.Light =>
+                """<meta name="color-scheme" content="light"><meta name="theme-color" content="#fdfcf9">""",
+            ColourScheme.Dark =>
+                """<meta name="color-scheme" content="dark"><meta name="theme-color" content="#131518">""",
+            _ => """
+                <meta name="color-scheme" content="light dark">
+                <meta name="theme-color" content="#fdfcf9" media="(prefers-color-scheme: light)">
+                <meta name="theme-color" content="#131518" media="(prefers-color-scheme: dark)">
+                """,
+        };
 
     private static SafeHtml Description(string? text) =>
         string.IsNullOrWhiteSpace(text)

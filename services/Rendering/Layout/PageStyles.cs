@@ -1,10 +1,16 @@
 using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
 
 /// <summary>The stylesheets of a page: first the product's, then the theme's, then the publication's.</summary>
 internal static class PageStyles
 {
+    // Other themes inherit and copy the built-in templates, so those cannot read the built-in theme's settings.
+    private static readonly InlineStyle SmallLogo = InlineStyle.Create(":root{--logo-scale:.6}");
+    private static readonly InlineStyle LargeLogo = InlineStyle.Create(":root{--logo-scale:1.5}");
+    private static readonly InlineStyle NoDate = InlineStyle.Create(".dated b{display:none}");
+
     public static SafeHtml Render(PageContext context, WebPage page)
     {
         var url = context.Theme.FindAssetUrl("theme.css");
@@ -24,7 +30,7 @@ internal static class PageStyles
     {
         InlineStyle?[] styles =
         [
-            SelectPart(context, page),
+            SelectPart(context, page).ForScheme(context.ColourScheme),
             .. page.Styles,
             context.Sponsor is null ? null : SponsorView.Style,
         ];
@@ -34,17 +40,32 @@ internal static class PageStyles
     private static InlineStyle SelectPart(PageContext context, WebPage page) =>
         page.Subject switch
         {
-            // Another theme may use any class on any page.
-            _ when !context.Theme.IsBuiltIn => context.Publication.Style,
+            _ when !context.Theme.IsBuiltIn => SelectBase(context.Theme.Version, context.Publication.BaseStyles),
             PageSubject.ArticlePage => context.Publication.ArticleStyle,
             PageSubject.HomePage => context.Publication.HomeStyle,
             PageSubject.CollectionPage => context.Publication.ListStyle,
             _ => context.Publication.Style,
         };
 
+    private static InlineStyle SelectBase(ThemeVersion theme, BaseStyles styles)
+    {
+        if (theme.Manifest.Styles == ThemeStyles.Components)
+            return styles.Components;
+        // An uploaded theme may use any class on any page.
+        return ShippedThemes.Ids.Contains(theme.Id) ? styles.Shipped : styles.All;
+    }
+
     private static IEnumerable<InlineStyle> ListOwn(PageContext context)
     {
         var publication = context.Publication;
+        if (context.Theme.IsBuiltIn)
+        {
+            var size = context.FindThemeSetting("logo_size");
+            if (size is "60%" or "150%")
+                yield return size == "60%" ? SmallLogo : LargeLogo;
+            if (context.FindThemeSetting("show_date") == "false")
+                yield return NoDate;
+        }
         if (ThemeView.FindColourStyle(context) is { } colours)
             yield return colours;
         if (

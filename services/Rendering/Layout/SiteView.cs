@@ -7,6 +7,7 @@ using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -15,26 +16,33 @@ internal static class SiteView
 {
     // An archive may bring hundreds, and the footer is part of every page.
     private const int MaxPagesInFooter = 50;
+    private const int MaxChildren = 30;
 
     public static SiteModel Create(PageContext context, WebPage page)
     {
         var edition = context.Edition;
         var others = context.Publication.Editions.Where(other => other.Segment != edition.Segment).ToList();
+        var logo = ToImage(context.Publication.FindLogo(edition), context);
+        var darkLogo = ToImage(context.Publication.FindDarkLogo(edition), context);
         return new()
         {
             Name = edition.Name,
             NameLength = MeasureName(edition.Name),
             Description = edition.Description is "" ? null : edition.Description,
             Url = edition.Home,
-            Logo = ToImage(context.Publication.FindLogo(edition), context),
+            Logo = context.ColourScheme == ColourScheme.Dark ? darkLogo ?? logo : logo,
+            DarkLogo = darkLogo,
+            ColourScheme = context.ColourScheme.ToString().ToLowerInvariant(),
             Language = edition.Language,
             LanguageName = UiStrings.NameOf(edition.Language),
             Lang = PageLayout.LangAttributes(edition.Language),
-            Sections = [.. context.Navigation.Select(section => LinkSection(section, context, page))],
-            AllSections = [.. context.AllSections.Select(section => LinkSection(section, context, page))],
+            Sections = [.. context.Navigation.Select(section => LinkWithChildren(section, context, page))],
+            AllSections = [.. context.AllSections.Select(section => LinkWithChildren(section, context, page))],
             Menu = [.. ListLinks(context.Site.Menu, edition)],
             Editions = others.ConvertAll(other => LinkEdition(other, page.Translations)),
             ReaderLinks = [.. ListReaderLinks(context, page.Strings)],
+            Subscribe = LinkSubscription(context, page.Strings),
+            Profiles = [.. ListLinks(context.Site.GetDesign().Profiles, edition, "me external noopener")],
             IndexLinks = [.. ListIndexLinks(context, page), .. others.Select(other => LinkEdition(other, []))],
             FooterLinks = ListFooterLinks(context, page.Strings),
             SmallPrint =
@@ -70,6 +78,29 @@ internal static class SiteView
             _ => null,
         };
 
+    private static LinkModel? LinkSubscription(PageContext context, UiStrings strings)
+    {
+        if (context.IsPrivate)
+            return null;
+        var language = context.Edition.Language;
+        var isPaid = context.Site.Tiers.Exists(tier => tier.ListPlans().Any());
+        if (!isPaid && context.Site.ListNewsletters(language) is [])
+            return null;
+        var url = isPaid ? new AccountVisit(language).GetUrl(AccountPaths.Join) : SignUpView.GetUrl(context);
+        return LinkView.Create(strings.Subscribe, url, SafeHtml.Attribute("rel", "nofollow"));
+    }
+
+    private static LinkModel LinkWithChildren(Section section, PageContext context, WebPage page)
+    {
+        return LinkSection(section, context, page) with { LazyChildren = new(ListChildren) };
+
+        List<LinkModel> ListChildren()
+        {
+            var shown = context.Publication.OrderSections(context.ListSubsections(section.Address), MaxChildren);
+            return [.. shown.Select(child => LinkSection(child, context, page))];
+        }
+    }
+
     private static LinkModel LinkSection(Section section, PageContext context, WebPage page)
     {
         var link = LinkView.ForSection(section, context, page.Strings);
@@ -86,12 +117,16 @@ internal static class SiteView
         return LinkView.Create(UiStrings.NameOf(language), path, attributes);
     }
 
-    private static IEnumerable<LinkModel> ListLinks(IEnumerable<Site.LinkOptions> links, Edition edition) =>
+    private static IEnumerable<LinkModel> ListLinks(
+        IEnumerable<Site.LinkOptions> links,
+        Edition edition,
+        string relation = "external noopener"
+    ) =>
         links.Select(link =>
             LinkView.Create(
                 link.Names.GetValueOrDefault(edition.Language, link.Name),
                 link.Address,
-                SafeHtml.Attribute("rel", link.IsPath() ? null : "external noopener")
+                SafeHtml.Attribute("rel", link.IsPath() ? null : relation)
             )
         );
 

@@ -26,7 +26,7 @@ internal sealed record HomeModel
     /// <summary>Further articles about the lead's story.</summary>
     public IReadOnlyList<CardModel> SameStory { get; init; } = [];
 
-    /// <summary>The newest stories by day, top stories included. Today has no title.</summary>
+    /// <summary>The newest stories by day; on an automatic page with the top ones. Today has no title.</summary>
     public IReadOnlyList<BandModel> Latest { get; init; } = [];
 
     /// <summary>

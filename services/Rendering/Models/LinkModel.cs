@@ -19,4 +19,10 @@ internal sealed record LinkModel
 
     /// <summary>For a section: whether this page belongs to it.</summary>
     public bool IsCurrent { get; init; }
+
+    /// <summary>In <c>site.sections</c> and <c>site.all_sections</c>: up to 30 subsections, one level deep.</summary>
+    public IReadOnlyList<LinkModel> Children => LazyChildren?.Value ?? [];
+
+    // Most themes never ask for them.
+    internal Lazy<List<LinkModel>>? LazyChildren { get; init; }
 }

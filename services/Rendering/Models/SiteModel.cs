@@ -15,8 +15,14 @@ internal sealed record SiteModel
     /// <summary>The edition's home page.</summary>
     public required string Url { get; init; }
 
-    /// <summary>The edition's logo, or else the site's.</summary>
+    /// <summary>The edition's logo, or else the site's. A dark-only theme gets <c>dark_logo</c> if it exists.</summary>
     public ImageModel? Logo { get; init; }
+
+    /// <summary>The logo for dark backgrounds; nil in an edition that has a logo of its own.</summary>
+    public ImageModel? DarkLogo { get; init; }
+
+    /// <summary><c>light</c> or <c>dark</c>, or <c>auto</c> if the reader's device chooses.</summary>
+    public string ColourScheme { get; init; } = "auto";
 
     /// <summary>The edition's language, such as <c>fa</c>.</summary>
     public required string Language { get; init; }
@@ -41,6 +47,14 @@ internal sealed record SiteModel
 
     /// <summary>The edition's live channels, Donate and Account, if the site has them.</summary>
     public IReadOnlyList<LinkModel> ReaderLinks { get; init; } = [];
+
+    /// <summary>
+    /// A link to the paid memberships, or else to the edition's newsletters. Nil without either, and on account pages.
+    /// </summary>
+    public LinkModel? Subscribe { get; init; }
+
+    /// <summary>The publication's profiles on other sites, such as social networks.</summary>
+    public IReadOnlyList<LinkModel> Profiles { get; init; } = [];
 
     /// <summary>Latest, topics, authors, search, corrections, saved articles, the feed and other editions.</summary>
     public IReadOnlyList<LinkModel> IndexLinks { get; init; } = [];

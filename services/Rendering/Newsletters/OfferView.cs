@@ -38,6 +38,9 @@ internal sealed class OfferView(PageContext context, AccountView view, Article? 
                 Held = held.Distinct().ToList(),
                 Choice = RenderChoice(),
                 Tiers = SafeHtml.Join(cards),
+                NewslettersUrl = context.Site.ListNewsletters(context.Edition.Language) is []
+                    ? null
+                    : SignUpView.GetUrl(context),
                 Consent = LegalView.RenderConsent(context),
                 LegalLinks = LegalView.RenderTerms(context),
                 IsQuestion = view.Notice is AccountNotice.TierHeld or AccountNotice.EndsEarlier,

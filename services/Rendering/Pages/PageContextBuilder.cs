@@ -16,6 +16,7 @@ internal sealed class PageContextBuilder(
     MirrorAddresses mirrors,
     StaticPageCatalog staticPages,
     ThemeCatalog themes,
+    SubsectionMenus menus,
     SiteRecords records,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options,
@@ -28,7 +29,7 @@ internal sealed class PageContextBuilder(
     public const int OutermostSections = 200;
 
     // The menu is part of every page, and so must stay small.
-    private const int MostInMenu = 60;
+    public const int MostInMenu = 60;
 
     private static readonly TimeSpan MaxAgeOfBreaking = TimeSpan.FromHours(6);
 
@@ -74,6 +75,7 @@ internal sealed class PageContextBuilder(
             AllSections = Publication.OrderSections(outermost, MostInMenu),
             Pages = staticPages.List(),
             KnownSections = outermost,
+            ListSubsections = menus.List,
             OtherAddresses = mirrors.Addresses,
             Now = time.GetUtcNow(),
             Breaking = breaking.FirstOrDefault(article => time.GetUtcNow() - article.FirstPublished < MaxAgeOfBreaking),

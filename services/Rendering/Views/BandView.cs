@@ -11,6 +11,7 @@ internal static class BandView
 {
     private const int ThumbnailsOfGallery = 4;
 
+    private static readonly CardStyle InTwo = CardStyle.Equal with { Picture = PicturePlacement.Half };
     private static readonly CardStyle InThree = CardStyle.Equal with { Picture = PicturePlacement.Third };
     private static readonly CardStyle LargeOfThree = CardStyle.Large with { Picture = PicturePlacement.TwoThirds };
     private static readonly CardStyle OfOpinion = new(
@@ -64,13 +65,17 @@ internal static class BandView
         (band.Layout, band.Articles.Count) switch
         {
             (BandLayout.Feature or BandLayout.Mirrored, 3) => place == 0 ? LargeOfThree : InThree,
+            (BandLayout.Feature or BandLayout.Mirrored, 2) when place == 1 => InTwo,
             (BandLayout.Feature or BandLayout.Mirrored, _) => place == 0 ? CardStyle.Large : CardStyle.Small,
             (BandLayout.Opinion, _) => OfOpinion,
             (BandLayout.Lines, _) => CardStyle.Line,
             (BandLayout.Columns, _) => place == 0 ? CardStyle.Equal : CardStyle.Brief,
             (BandLayout.Gallery, _) => CardStyle.Large,
             (BandLayout.Row, 1) => CardStyle.Large with { Class = null },
-            (_, 3) => WithSection(InThree, band),
+            (BandLayout.Strip, 1) => CardStyle.Large with { Class = null },
+            (BandLayout.Strip, 2) => InTwo,
+            (_, 3 or 6 or 9) => WithSection(InThree, band),
+            (_, 7 or 11) when place < 3 => WithSection(InThree, band),
             _ => WithSection(CardStyle.Equal, band),
         };
 

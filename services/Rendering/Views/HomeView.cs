@@ -83,6 +83,9 @@ internal static class HomeView
             .. sublinks,
             .. further.SelectMany(band => band.Articles),
         ];
+        // An automatic page keeps its complete timeline, because its bands get only the stories that are left.
+        if (hasBlocks)
+            newest.RemoveAll(article => front.Exists(other => other.Id == article.Id));
         var headlines = CardView.HasPicture(candidates[0])
             ? newest
                 .Take(

@@ -6,6 +6,7 @@ const timeoutMs = 15_000;
 const desktopWidth = 1200;
 const leastScaledWidth = 600;
 const margin = 4;
+const cardHook = ':is([data-card], .card)';
 
 const frame = find('#front-frame');
 const iframe = find<HTMLIFrameElement>('iframe', frame);
@@ -81,8 +82,9 @@ export function placeRows(): void {
 /** The first card of each article. Its URL ends with its id. */
 function listCards(page: Document | null): Map<string, Element> {
   const cards = new Map<string, Element>();
-  for (const link of page?.querySelectorAll<HTMLAnchorElement>('main .card :is(h2, h3) > a') ?? []) {
-    const [id, card] = [link.pathname.split(/[/-]/).at(-1), link.closest('.card')];
+  const links = `main ${cardHook} :is(h2, h3) > a, main ${cardHook} a:has(h2, h3), main a${cardHook}`;
+  for (const link of page?.querySelectorAll<HTMLAnchorElement>(links) ?? []) {
+    const [id, card] = [link.pathname.split(/[/-]/).at(-1), link.closest(cardHook)];
     if (id && card && !cards.has(id)) cards.set(id, card);
   }
   return cards;
