@@ -192,6 +192,19 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         await page.Context.CloseAsync();
     }
 
+    [Fact]
+    public async Task A_phone_shows_each_story_of_the_automatic_front_once()
+    {
+        var page = await browser.OpenAsync("/", 390);
+        await ShowAsync(page, Render(40, 3, 10));
+        const string ListUrls = "links => links.map(link => link.href)";
+        var all = await page.Locator(".front :is(h3, li) > a").EvaluateAllAsync<string[]>(ListUrls);
+        var shown = await page.Locator(".front :is(h3, li) > a:visible").EvaluateAllAsync<string[]>(ListUrls);
+        Assert.NotEqual(all, shown);
+        Assert.Equal(all.Distinct(), shown);
+        await page.Context.CloseAsync();
+    }
+
     [Theory]
     [InlineData("0123", "short")]
     [InlineData("0", "long")]

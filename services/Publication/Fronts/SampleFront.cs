@@ -14,14 +14,26 @@ internal sealed class SampleFront(DocumentCollection<FrontDocument> documents, F
         new()
         {
             Source = BlockSource.Kind,
+            Name = "video",
+            Layout = "strip",
+        },
+        new()
+        {
+            Source = BlockSource.Kind,
             Name = "opinion",
             Layout = "opinion",
         },
         new()
         {
             Source = BlockSource.Section,
-            Name = "culture",
+            Name = "news",
             Layout = "feature",
+        },
+        new()
+        {
+            Source = BlockSource.Section,
+            Name = "culture",
+            Layout = "columns",
         },
         new()
         {

@@ -290,6 +290,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
             .Matches(
                 html,
                 "(?s)<input [^>]*?name=\"([^\"]+)\"(?: value=\"([^\"]*)\")?[^>]*>"
+                    + "|<select name=\"(?<1>[^\"]+)\"(?:(?!</select).)*?<option value=\"(?<2>[^\"]*)\" selected"
                     + "|<textarea name=\"(?<1>\\w+)\"[^>]*>(?<2>.*?)</"
             )
             .Where(input =>

@@ -128,6 +128,8 @@ public sealed partial class CuratedFrontTests
     [GeneratedRegex("""<h3><a href="[^"]*-([0-9]{16})">""")]
     private static partial Regex Cards();
 
-    [GeneratedRegex("""<li>(?:<b>[^<]+</b>)?<time [^>]*>[^<]+</time><a href="[^"]*-([0-9]{16})""")]
+    [GeneratedRegex(
+        """<li[^>]*>(?:(?:<span hidden>)?<b>[^<]+</b>(?:</span>)?)?<time [^>]*>[^<]+</time><a href="[^"]*-([0-9]{16})"""
+    )]
     private static partial Regex Lines();
 }

@@ -55,7 +55,7 @@ public sealed partial class ViewTests
         var lines = PageLayout
             .Render(context, HomeView.Render(context, [.. latest], []))
             .GetMain()
-            .Split("<li>")
+            .Split(["<li>", "<li class=\"seen\">"], StringSplitOptions.None)
             .Skip(1);
         var times = lines.Select(line => Tag().Replace(line.Split("<a ")[0], " ").Trim()).ToList();
         Assert.Equal([text, text[^5..]], times.Take(2));
