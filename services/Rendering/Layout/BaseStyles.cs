@@ -8,6 +8,9 @@ namespace Broadsheet.Rendering.Layout;
 /// <param name="siteRules">The rules that depend on the site's settings, such as its colours.</param>
 internal sealed partial class BaseStyles(string siteRules)
 {
+    // Otherwise the built-in footer makes up for the box's negative margin, and the masthead clears the logo's ground.
+    private const string WithoutLayout = ".signup{margin-block-end:2rem}:where(img):not([class]){background:none}";
+
     // The classes of the HTML that the site writes itself, and of the skip link.
     private static readonly HashSet<string> ComponentClasses =
     [
@@ -41,7 +44,7 @@ internal sealed partial class BaseStyles(string siteRules)
     public InlineStyle Components =>
         field ??= Combine(
             InlineStyle.Create(EmbeddedAssets.ReadText("site.css")).RewriteSelectors(FitToComponents).Text,
-            InlineStyle.Create(siteRules).Without("reader-links", "subscribe-button").Text
+            InlineStyle.Create(siteRules).Without("reader-links", "subscribe-button").Text + WithoutLayout
         );
 
     private static InlineStyle Combine(string common, string own) =>
