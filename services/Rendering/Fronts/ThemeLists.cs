@@ -69,13 +69,9 @@ internal sealed class ThemeLists(StoryReader reader)
 
     private static FrontBlock ToBlock(ThemeList declared, PageContext context, Article? article, ListPage? list)
     {
-        var manifest = context.Theme.Version.Manifest;
         var name = declared.Name ?? FindName(declared.Source, article) ?? FindName(declared.Source, list);
         if (declared.Setting is { } key)
-        {
-            var stored = context.Site.GetDesign().ThemeSettings.GetValueOrDefault(manifest.Name);
-            name = manifest.Settings[key].Choose(stored?.GetValueOrDefault(key));
-        }
+            name = context.FindThemeSetting(key);
         var usualCount = declared.Source is BlockSource.Previous or BlockSource.Next ? 1 : FrontBlock.DefaultCount;
         return new()
         {
