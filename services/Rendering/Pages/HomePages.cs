@@ -1,6 +1,7 @@
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
@@ -38,7 +39,8 @@ internal sealed class HomePages(
     public async Task<PageResponse> GetAsync(
         Edition edition,
         CancellationToken cancellation,
-        CuratedFront? front = null
+        CuratedFront? front = null,
+        bool areBlocksEmpty = false
     )
     {
         if (!updater.IsComplete)
@@ -46,7 +48,7 @@ internal sealed class HomePages(
         front ??= await fronts.ReadLiveAsync(FrontId.ForHome(edition.Segment), cancellation);
         var theme = contexts.Theme;
         var blocks = theme.GetLayouts("home").Count > 0 ? front.Blocks : [];
-        var hasStoryBlocks = blocks.Any(block => block.HasStories());
+        var hasStoryBlocks = !areBlocksEmpty && blocks.Any(block => block.HasStories());
         // Each section's list can fill its block even if all articles of the front are from that section.
         var (subsections, lists) = await model.GetHomeContentAsync(
             edition.Root,
@@ -91,6 +93,9 @@ internal sealed class HomePages(
             hasStoryBlocks
         );
         page = await pageBlocks.AddAsync(context, page, blocks, cancellation);
+        // Blocks that all wait for their first story must not leave the page bare.
+        if (hasStoryBlocks && ((HomeModel)page.Model!).Blocks.All(block => block.Cards is []))
+            return await GetAsync(edition, cancellation, front, areBlocksEmpty: true);
         page = await themeLists.AddAsync(context, page, null, cancellation);
         var shown = ((PageSubject.HomePage)page.Subject!).Articles;
         return PageResponse.FromPage(context, page) with

@@ -9,7 +9,7 @@ namespace Broadsheet.Tests.EndToEnd.Shapes;
 /// Four services and a gateway, hosted in the test process. They share nothing but RabbitMQ, MongoDB and HTTP, as the
 /// processes of a <see cref="DistributedSite"/> do.
 /// </summary>
-public sealed class HostedDistributedSite : TestSite
+public class HostedDistributedSite : TestSite
 {
     private readonly Dictionary<string, int> ports = (
         (string[])["Ingestion", "Storage", "Search", "Rendering", "Gateway"]
@@ -34,6 +34,8 @@ public sealed class HostedDistributedSite : TestSite
     /// <inheritdoc />
     protected override SiteActivity Activity { get; } = new();
 
+    protected virtual bool HasAudience => AddedService is not null;
+
     /// <summary>Skips the test if the servers for such a site do not run.</summary>
     public static void RequireServers() =>
         Assert.SkipUnless(
@@ -52,6 +54,7 @@ public sealed class HostedDistributedSite : TestSite
     /// <inheritdoc />
     public override async ValueTask DisposeAsync()
     {
+        GC.SuppressFinalize(this);
         await base.DisposeAsync();
         await Task.WhenAll(programs.Select(program => program.StopAsync()));
         if (database is not null)
@@ -66,8 +69,9 @@ public sealed class HostedDistributedSite : TestSite
             return;
         RequireServers();
         if (AddedService is { } added)
-            foreach (var name in new[] { added.Manifest.Service, "Audience" })
-                ports[name] = LoopbackPorts.Reserve();
+            ports[added.Manifest.Service] = LoopbackPorts.Reserve();
+        if (HasAudience)
+            ports["Audience"] = LoopbackPorts.Reserve();
         var settings = CreateSettings(Folder);
         settings["ConnectionStrings__MongoDB"] = database = SharedServers.CreateMongoConnection();
         settings["ConnectionStrings__RabbitMQ"] = SharedServers.TakeBrokerConnection();

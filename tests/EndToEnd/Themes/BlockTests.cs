@@ -104,6 +104,20 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_home_page_stays_automatic_while_all_its_blocks_are_empty()
+    {
+        await town.PublishAsync(20);
+        await site.SettleAsync();
+        var automatic = TestFront.ReadOrder(await site.GetTextAsync("/"));
+        var home = new TestFront(site, "home");
+        await home.SendAsync("GET");
+
+        await home.SendAsync("PUT /draft", """{"blocks":[{"source":"topic","name":"Nothing yet"}]}""");
+
+        Assert.Equal(automatic, TestFront.ReadOrder((await home.SendAsync("GET /preview"))["html"]!));
+    }
+
+    [Fact]
     public async Task A_hidden_topic_fills_a_block_without_its_name()
     {
         await PostAsync("First", 1);

@@ -4,6 +4,6 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Themes;
 
 [Trait("level", "all")]
-public sealed class DistributedBlockTests(HostedDistributedSite site)
+public sealed class DistributedBlockTests(HostedSiteWithAudience site)
     : BlockTests(site),
-        IClassFixture<HostedDistributedSite>;
+        IClassFixture<HostedSiteWithAudience>;
