@@ -53,6 +53,10 @@ internal static class ArticleEdits
         if (change.IsDesk && fields.Contains(ArticleMerge.Status) && current.StatusBeforeOrder is not null)
             current = KeepByDesk(current, now) with { StatusBeforeOrder = change.To.Status };
         var merged = ArticleMerge.Merge(current.Article, change.From, change.To, fields);
+        // Readers would look for a change in the story.
+        var isLayoutOnly =
+            merged.Template != current.Article.Template
+            && ArticleComparison.HasSameContent(current.Article with { Template = merged.Template }, merged);
         return
             ArticleComparison.HasSameContent(current.Article, merged)
             && ReferenceEquals(ArticleComparison.TakeDecorationMarks(current.Article, merged), current.Article)
@@ -60,7 +64,7 @@ internal static class ArticleEdits
             : (change.IsDesk ? KeepByDesk(current, now) : current).Change(
                 merged with
                 {
-                    Updated = now > merged.Updated ? now : merged.Updated,
+                    Updated = now > merged.Updated && !isLayoutOnly ? now : merged.Updated,
                 },
                 change.By,
                 change.Note

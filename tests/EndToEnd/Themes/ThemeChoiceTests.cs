@@ -39,7 +39,10 @@ public sealed class ThemeChoiceTests(ThemeTests.ThemedSite site) : IClassFixture
         );
         await site.ExpectTextAsync("/team", "Wide page");
 
-        await story.SendAsync("PATCH", new { template = "other", standfirst = "Changed" });
+        var updated = (await story.ReadAsync())["article.updated"];
+        Assert.Equal(updated, (await story.SendAsync("PATCH", new { template = "plain" }))["article.updated"]);
+        var changed = await story.SendAsync("PATCH", new { template = "other", standfirst = "Changed" });
+        Assert.NotEqual(updated, changed["article.updated"]);
         await story.WaitForPageAsync("Changed");
         Assert.DoesNotContain("Wide article", await site.GetArticlePageAsync(story.Id));
         Assert.Contains("[404 ]", (await SendAsync(site, "GET /nowhere")).Text);
