@@ -90,6 +90,18 @@ public sealed class ThemeCheckerTests
     [InlineData("templates/layout.liquid", "{{ page.head }}", "", "page.head")]
     [InlineData("templates/article.liquid", "{{ article.body }}", "", "article.body")]
     [InlineData("templates/article.liquid", "{{ article.notes }}", "<!-- {{ article.notes }} -->", "article.notes")]
+    [InlineData(
+        "templates/article.liquid",
+        "{{ article.notes }}",
+        "<div hidden>{{ article.notes }}</div>",
+        "article.notes"
+    )]
+    [InlineData(
+        "templates/article.liquid",
+        "{{ article.notes }}",
+        "<noscript>{{ article.notes }}</noscript>",
+        "article.notes"
+    )]
     [InlineData("templates/article.liquid", "{{ article.before_body }}", "", "article.before_body")]
     [InlineData("templates/article.liquid", "{% render 'breadcrumb' %}", "", "no label")]
     [InlineData("partials/card.liquid", "{% render 'label', label: card.label %}", "", "no label")]

@@ -61,6 +61,8 @@ internal sealed class PageChecker(SamplePage sample, string html)
             yield return $"{Layout}: put {{{{ content }}}} into a main element.";
         foreach (var name in builtIn.ListComponents().Except(ListComponents()))
             yield return $"{template}: {{{{ {name} }}}} is missing.";
+        if (Has(":is([hidden], noscript) [data-component='article.notes']"))
+            yield return $"{template}: {{{{ article.notes }}}} is in an element that readers do not see.";
         if (
             sample.Page.Model is MessageModel message
             && !document.Body!.TextContent.Contains(message.Text, StringComparison.Ordinal)
