@@ -1,3 +1,4 @@
+using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Themes;
 
@@ -10,6 +11,12 @@ internal static class PageStyles
     private static readonly InlineStyle SmallLogo = InlineStyle.Create(":root{--logo-scale:.6}");
     private static readonly InlineStyle LargeLogo = InlineStyle.Create(":root{--logo-scale:1.5}");
     private static readonly InlineStyle NoDate = InlineStyle.Create(".dated b{display:none}");
+
+    // Reporting an error should not be the most prominent action below an article.
+    private static readonly InlineStyle QuietLinks = InlineStyle.Create(
+        ".comments p.comments-links a:not([data-thread-link])"
+            + "{padding-inline:0;border-color:transparent;color:var(--quiet);font-weight:400;text-decoration:underline}"
+    );
 
     public static SafeHtml Render(PageContext context, WebPage page)
     {
@@ -32,6 +39,7 @@ internal static class PageStyles
         [
             SelectPart(context, page).ForScheme(context.ColourScheme),
             .. page.Styles,
+            context.Theme.IsBuiltIn && page.Styles.Contains(CommentLinks.Style) ? QuietLinks : null,
             context.Sponsor is null ? null : SponsorView.Style,
         ];
         return styles.OfType<InlineStyle>().Select(style => context.Theme.IsBuiltIn ? style : style.Layered);

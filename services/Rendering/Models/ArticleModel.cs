@@ -38,7 +38,7 @@ internal sealed record ArticleModel
     /// <summary>Such as “4 min read”.</summary>
     public string? ReadingTime { get; init; }
 
-    /// <summary>Buttons to listen, resize, save and share. They are styled inside the class <c>about</c>.</summary>
+    /// <summary>Buttons to listen, resize, save and share. Put them in a flex row of the class <c>about</c>.</summary>
     public SafeHtml Tools { get; init; }
 
     /// <summary>The lead picture with its caption, or a video that leads. Required, or else <c>lead_tag</c>.</summary>

@@ -36,7 +36,7 @@ internal sealed record SiteModel
     /// <summary>The sections of the navigation.</summary>
     public IReadOnlyList<LinkModel> Sections { get; init; } = [];
 
-    /// <summary>The same, with those for which the navigation has no room.</summary>
+    /// <summary>The same, with those for which the navigation has no room. Unlisted ones are in neither.</summary>
     public IReadOnlyList<LinkModel> AllSections { get; init; } = [];
 
     /// <summary>The menu links from the settings.</summary>
