@@ -85,10 +85,13 @@ public sealed class OwnerJourneyTests : IDisposable
             Assert.Equal(draft, page.Url);
             await page.Locator(".text-page p").Last.ClickAsync();
             await PublishAsync("Am Hafen 1.");
+            await FollowAsync("Back to the legal pages");
         }
+        await page.GotoAsync("/newsroom");
         await Expect(page.GetByText("A legal page that")).ToHaveCountAsync(0);
         await PressAsync("New article");
         await PublishAsync("Die Fähre fährt wieder\n\nAm Hafen 1.");
+        await page.GotoAsync("/newsroom");
     }
 
     private async Task ConnectAndOfferAsync()
@@ -165,7 +168,6 @@ public sealed class OwnerJourneyTests : IDisposable
         await PressAsync("Publish");
         await PressAsync("Publish now");
         await Expect(page.GetByRole(AriaRole.Link, new() { Name = "View on the site" })).ToBeVisibleAsync();
-        await page.GotoAsync("/newsroom");
     }
 
     private async Task OpenSettingAsync(string name)

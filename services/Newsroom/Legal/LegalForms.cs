@@ -76,7 +76,7 @@ internal sealed class LegalForms(
         var slug = Slug.Create(title);
         var pending = await drafts.ListPendingAsync(CancellationToken.None);
         if (pending.FirstOrDefault(one => (string?)DraftArticle.Parse(one.Article)["slug"] == slug) is { } begun)
-            return Results.Redirect(begun.GetUrl());
+            return Results.Redirect(begun.GetUrl() + "?legal");
 
         var draft = await drafts.OpenAsync(slug, CancellationToken.None);
         if (draft.Problem?.Status == StatusCodes.Status404NotFound)
@@ -90,7 +90,7 @@ internal sealed class LegalForms(
                 CancellationToken.None,
                 isPage: true
             );
-        return draft.Ok ? Results.Redirect(draft.Value.GetUrl()) : PageResults.Error(draft.Problem);
+        return draft.Ok ? Results.Redirect(draft.Value.GetUrl() + "?legal") : PageResults.Error(draft.Problem);
     }
 
     private LegalDetails ReadDetails(IFormCollection form, string prefix)

@@ -35,6 +35,10 @@ export function showReceipts(dialog: HTMLDialogElement, session: Session, report
   });
   const page = h('a', { className: 'button primary', target: '_blank', hidden: true }, t('publish.view'));
   if (report.url) Object.assign(page, { href: report.url, hidden: false });
+  // An owner who has come from the legal pages has more of them to write.
+  const back = new URLSearchParams(location.search).has('legal')
+    ? h('a', { className: 'button', href: '/newsroom/legal' }, t('publish.toLegal'))
+    : h('a', { className: 'button', href: '/newsroom' }, t('publish.desk'));
   const isLive = session.view.state.doc.attrs['kind'] === 'Live' && isComing;
   dialog.replaceChildren(
     h(
@@ -48,9 +52,7 @@ export function showReceipts(dialog: HTMLDialogElement, session: Session, report
         'div',
         { className: 'row publish-actions' },
         h('button', { className: 'plain', onclick: () => dialog.close() }, t('publish.back')),
-        isLive
-          ? h('a', { className: 'button', href: `/newsroom/live/${report.articleId}` }, t('publish.posts'))
-          : h('a', { className: 'button', href: '/newsroom' }, t('publish.desk')),
+        isLive ? h('a', { className: 'button', href: `/newsroom/live/${report.articleId}` }, t('publish.posts')) : back,
         page,
       ),
     ),
