@@ -18,10 +18,10 @@ internal static class FrontRoutes
         fronts.MapGet("/{id}", ShowFrontAsync);
         fronts.MapPost("/{id}", ActAsync);
         fronts.MapGet("/{id}/slots/{article}", ShowSlotAsync);
-        fronts.MapGet("/{id}/block", (string id, string? source, string? key, BlockForms forms) =>
+        fronts.MapGet("/{id}/blocks", (string id, string? source, string? key, BlockForms forms) =>
             forms.ShowAsync(id, source, key)
         );
-        fronts.MapPost("/{id}/block", (string id, IFormCollection fields, BlockForms forms) =>
+        fronts.MapPost("/{id}/blocks", (string id, IFormCollection fields, BlockForms forms) =>
             forms.SubmitAsync(id, fields)
         );
         fronts.MapGet("/{id}/preview", PreviewAsync);
