@@ -49,7 +49,8 @@ public sealed class PurchaseTests(MemberSite site) : MemberTestBase(site), IClas
         Assert.Contains("articles for the tier board: 1.", (await desk.SendFormAsync(Desk + "/tier", form)).Page);
         await desk.SubmitAsync(Desk + "/tier", [.. form, ("confirmed", "true")]);
         await Site.SettleAsync();
-        Assert.DoesNotMatch($"{Join}|{paid.Word}", await Site.GetTextAsync(paid.Path));
+        // The masthead still offers the other tiers.
+        Assert.DoesNotMatch($"(?<!subscribe-button\" href=\"){Join}|{paid.Word}", await Site.GetTextAsync(paid.Path));
     }
 
     [Fact]
