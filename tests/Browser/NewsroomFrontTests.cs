@@ -96,6 +96,12 @@ public sealed class NewsroomFrontTests(BrowserFixture browser) : IClassFixture<B
         // Axe counts a button as too small if it happens to be scrolled partly under the sticky header.
         await page.EvaluateAsync("() => scrollTo(0, 0)");
         await editor.CheckAsync("front-touch");
+
+        await page.GetByRole(AriaRole.Link, new() { Name = "Chosen stories" }).ClickAndWaitAsync();
+        await editor.CheckAsync("front-block");
+        await FindButton("Save to the draft").ClickAndWaitAsync();
+        await Assertions.Expect(page.Locator(".fronts-blocks")).ToContainTextAsync("Empty, so readers do not see it");
+        await page.AssertFitsAsync("front-blocks");
     }
 
     [Fact]

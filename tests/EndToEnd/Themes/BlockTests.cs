@@ -213,6 +213,10 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
         var newest = await site.WaitForPathAsync(ids[0]);
         var old = await site.WaitForPathAsync(ids[4]);
         await site.SettleAsync();
+        // With MongoDB, a new section takes seconds to reach the navigation. Until then its stories evict all pages.
+        await site.ExpectAsync("the section in the navigation", async () =>
+            (await front.SendAsync("GET /preview"))["html"]!.Contains($"href=\"/{Name}\"", StringComparison.Ordinal)
+        );
         await ExpectAsync("i.more", "B|C", newest);
         await ExpectAsync("i.more, i.near", "A|B|F|D", old);
 
