@@ -214,7 +214,7 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
         var old = await site.WaitForPathAsync(ids[4]);
         await site.SettleAsync();
         // With MongoDB, a new section takes seconds to reach the navigation. Until then its stories evict all pages.
-        await site.ExpectAsync("the section in the navigation", async () =>
+        await Poll.UntilAsync("the section in the navigation", async () =>
             (await front.SendAsync("GET /preview"))["html"]!.Contains($"href=\"/{Name}\"", StringComparison.Ordinal)
         );
         await ExpectAsync("i.more", "B|C", newest);
