@@ -64,23 +64,21 @@ internal sealed class HomePages(
                 ],
             cancellation
         );
-        var (context, newest, pinned, sectionArticles) = (
-            contexts.Build(edition, subsections, lists[2]) with
-            {
-                Theme = theme,
-                Sponsor = sponsors.Choose(SponsorSlot.Front, section: null),
-                MostRead = await mostRead.FindAsync(edition, cancellation),
-                LiveUpdates = await LiveBlogUpdates.FindAsync(
-                    model,
-                    front.Articles.Concat(lists.SelectMany(list => list)),
-                    cancellation
-                ),
-                IsPreview = contexts.IsPreview || front.IsPreview,
-            },
-            lists[0],
-            lists[1],
-            lists.Skip(3).ToList()
-        );
+        var newest = lists[0];
+        var pinned = lists[1];
+        var sectionArticles = lists.Skip(3).ToList();
+        var context = contexts.Build(edition, subsections, lists[2]) with
+        {
+            Theme = theme,
+            Sponsor = sponsors.Choose(SponsorSlot.Front, section: null),
+            MostRead = await mostRead.FindAsync(edition, cancellation),
+            LiveUpdates = await LiveBlogUpdates.FindAsync(
+                model,
+                front.Articles.Concat(lists.SelectMany(list => list)),
+                cancellation
+            ),
+            IsPreview = contexts.IsPreview || front.IsPreview,
+        };
         if (!context.IsPreview)
             evictor.Schedule(PageTags.Home, [FindNextDay(context.Now)], [PageTags.Home]);
         var ranked = HomeRanking.Rank(pinned.Concat(newest), Publication.WeightOf);
