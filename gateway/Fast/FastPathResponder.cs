@@ -4,6 +4,7 @@ using System.Text;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Reads;
+using Broadsheet.Gateway.Routing;
 using Broadsheet.Gateway.Tls;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
@@ -69,7 +70,11 @@ internal sealed class FastPathResponder(
             || !Fits(request.Target)
             || (host.Kind == HostKind.Mirror && BroadcastPaths.Matches(DecodeAscii(request.Target, buffer)))
             || request.Target.IndexOf("mirror="u8) >= 0
-            || !TryServe(DecodeAscii(request.Target, buffer), out var result)
+            || !TryServe(
+                DecodeAscii(request.Target, buffer),
+                host.Kind == HostKind.Mirror ? request.Host : [],
+                out var result
+            )
         )
             return 0;
         var page = result.Page!;
@@ -124,8 +129,15 @@ internal sealed class FastPathResponder(
             DecodeAscii(request.UserAgent, buffer)
         );
 
-    private bool TryServe(ReadOnlySpan<char> target, out CacheResult result) =>
-        pictures.TryServe(target, out result) || cache.TryServe(target, out result);
+    private bool TryServe(ReadOnlySpan<char> target, ReadOnlySpan<byte> mirror, out CacheResult result)
+    {
+        if (pictures.TryServe(target, out result))
+            return true;
+        if (mirror.IsEmpty || !RequestRoute.IsArticle(target))
+            return cache.TryServe(target, out result);
+        var name = HostTable.ParseHostName(DecodeAscii(mirror, stackalloc char[mirror.Length]));
+        return cache.TryServe($"{target}?{BroadcastPaths.MirrorParameter}={name}", out result);
+    }
 
     // Reads whether the client uses HTTPS. False if the header has an unusual value.
     private static bool TryReadScheme(ReadOnlySpan<byte> forwardedProto, bool isTrustedProxy, out bool isSecure)

@@ -17,6 +17,9 @@ internal static class FormerHost
         if (!isRead || request.Path.StartsWithSegments("/api"))
             return false;
 
+        // A service worker takes a redirect for a block if its list is redirected too.
+        if (request.Path == MirrorList.Path)
+            return false;
         var isConfirmed = site.GetAddresses().IsOriginal;
         var url = new Uri(site.Address);
         var origin = new UriBuilder(url) { Host = url.IdnHost }.Uri.GetLeftPart(UriPartial.Authority);

@@ -9,7 +9,8 @@ namespace Broadsheet.Gateway.Responses;
 internal static partial class SecurityHeaders
 {
     // Videos may come from any host, because they stay with their sources. Pictures may not: a foreign server would
-    // learn who reads which article.
+    // learn who reads which article. Installed service workers know the site's responses by the text from font-src to
+    // connect-src, so keep that as it is.
     private const string DefaultPolicy =
         "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; "
         + "media-src 'self' http: https:; font-src 'self'; "

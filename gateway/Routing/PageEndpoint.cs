@@ -98,6 +98,13 @@ internal sealed class PageEndpoint(
             }
             result = await cache.GetPageAsync(target, context.RequestAborted);
         }
+        // While Rendering is down, the main host's copy of an article will do: only its link preview differs.
+        if (result.Page is null or { Status: >= 500 } && target != route.Target && RequestRoute.IsArticle(route.Target))
+        {
+            target = route.Target;
+            if (!cache.TryServe(target, out result))
+                result = await cache.GetPageAsync(target, context.RequestAborted);
+        }
         if (result.Page is { IsTeaser: true })
         {
             if (await restricted.ChooseAsync(context, target, result) is not { } chosen)
@@ -257,7 +264,8 @@ internal sealed class PageEndpoint(
     // Readers cannot send this parameter, so only configured mirrors get an entry in the cache.
     private string AddMirror(string target, HttpRequest request)
     {
-        if (!BroadcastPaths.Matches(target) || hosts.Table.GetKind(request.Host.Value) != HostKind.Mirror)
+        var differs = BroadcastPaths.Matches(target) || RequestRoute.IsArticle(target);
+        if (!differs || hosts.Table.GetKind(request.Host.Value) != HostKind.Mirror)
             return target;
         var name = HostTable.ParseHostName(request.Host.Value).ToString().ToLowerInvariant();
         return QueryHelpers.AddQueryString(target, BroadcastPaths.MirrorParameter, name);

@@ -28,6 +28,10 @@ internal readonly partial record struct RequestRoute(RequestRouteKind Kind, stri
         .. Enumerable.Range(0, 0x20).Concat(Enumerable.Range(0x7F, 0x21)).Select(code => (char)code),
     ]);
 
+    private static readonly SearchValues<char> IdCharacters = SearchValues.Create(
+        "0123456789abcdefghijklmnopqrstuvwxyz"
+    );
+
     // Sorted by name, so that equal queries have the same cache key.
     private static readonly string[] ListParameters = ["page"];
     private static readonly string[] SearchParameters = ["correct", "from", "page", "q", "section", "sort", "to"];
@@ -100,6 +104,9 @@ internal readonly partial record struct RequestRoute(RequestRouteKind Kind, stri
         return IsWellFormed(path);
     }
 
+    /// <summary>Whether a target is that of an article's page, without a query. Allocates nothing.</summary>
+    public static bool IsArticle(ReadOnlySpan<char> target) => EndsWithArticleId(target) && !target.Contains('?');
+
     /// <summary>Whether the last segment of a path names a feed.</summary>
     public static bool IsFeedName(string segment) =>
         segment is "feed.xml" or "feed.atom" or "feed.json" or "feed.ninjs.json" or "feed.newsml.xml";
@@ -115,12 +122,15 @@ internal readonly partial record struct RequestRoute(RequestRouteKind Kind, stri
             ["tv", _] or [_, "tv", "mrss.xml" or "roku-search.json"] => ListParameters,
             [.., var last] when IsFeedName(last) => ListParameters,
             [.., var last] when last.Contains('.') => FileParameters,
-            [.., var last] when last.Length > 17 && last[^17] == '-' && IsArticleId(last[^16..]) => [],
+            [.., var last] when EndsWithArticleId(last) => [],
             _ => ListParameters,
         };
 
-    private static bool IsArticleId(string text) =>
-        text.Length == 16 && text.All(character => character is >= 'a' and <= 'z' or >= '0' and <= '9');
+    private static bool EndsWithArticleId(ReadOnlySpan<char> text) =>
+        text.Length > 17 && text[^17] == '-' && IsArticleId(text[^16..]);
+
+    private static bool IsArticleId(ReadOnlySpan<char> text) =>
+        text.Length == 16 && !text.ContainsAnyExcept(IdCharacters);
 
     // The first path segment as the most lenient parser would read it: ignoring case, character width and repeated
     // slashes.

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.Unit;
 using Microsoft.Playwright;
@@ -23,6 +25,16 @@ public sealed class SharedChromium : IAsyncLifetime
                 ?? InstalledProgram.Find("chromium-browser")
                 ?? InstalledProgram.Find("google-chrome");
 
+    /// <summary>The only self-signed certificate that the browser accepts.</summary>
+    public static X509Certificate2 TrustedCertificate { get; } = CreateCertificate();
+
+    public static X509Certificate2 CreateCertificate()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256);
+        return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+    }
+
     /// <summary>A new browser profile, whose waits are long enough for a busy machine.</summary>
     public static async Task<IBrowserContext> CreateContextAsync(BrowserNewContextOptions options)
     {
@@ -37,6 +49,7 @@ public sealed class SharedChromium : IAsyncLifetime
         if (Path is null)
             return;
         Assertions.SetDefaultExpectTimeout(TimeoutMilliseconds);
+        var trustedKey = SHA256.HashData(TrustedCertificate.PublicKey.ExportSubjectPublicKeyInfo());
         playwright = await Playwright.CreateAsync();
         chromium = await playwright.Chromium.LaunchAsync(
             new BrowserTypeLaunchOptions
@@ -46,6 +59,7 @@ public sealed class SharedChromium : IAsyncLifetime
                 [
                     // A page that wrongly loads an embed must not reach its provider.
                     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
+                    "--ignore-certificate-errors-spki-list=" + Convert.ToBase64String(trustedKey),
                     "--no-proxy-server",
                     "--disable-gpu",
                     "--disable-quic",

@@ -33,11 +33,11 @@ public abstract class MirrorSiteTests(TestSite site)
                 $"<link rel=\"canonical\" href=\"{site.Address.ToString().TrimEnd('/')}{path}\">",
                 await answer.Content.ReadAsStringAsync()
             );
-            // All names share one cache entry. But another test may change the page at this moment.
+            // All names share one cache entry of a list. But another test may change the page at this moment.
             await site.ExpectAsync("a hit of what the main address brought", async () =>
             {
-                using var main = await GetFromHostAsync(site.Address.Authority, path);
-                using var again = await GetFromHostAsync(host, path);
+                using var main = await GetFromHostAsync(site.Address.Authority, "/mirrored");
+                using var again = await GetFromHostAsync(host, "/mirrored");
                 return again.Headers.GetValues("X-Cache").Single() == "hit";
             });
         }
@@ -58,6 +58,20 @@ public abstract class MirrorSiteTests(TestSite site)
         }
         using var health = await GetFromHostAsync("10.0.0.1", "/health/ready");
         Assert.Equal(HttpStatusCode.OK, health.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_link_preview_names_the_host_that_was_asked_also_from_the_cache()
+    {
+        var path = await PostArticleAsync("Shared behind a block");
+        foreach (var host in new[] { site.Address, site.Mirror, site.Mirror, site.Address })
+        foreach (var query in new[] { "", "?mirror=" + TestSite.UnreachableMirror })
+        {
+            using var answer = await GetFromHostAsync(host.Authority, path + query);
+            var html = await answer.Content.ReadAsStringAsync();
+            Assert.Contains($"\"og:image\" content=\"{host}", html);
+            Assert.Contains($"\"og:url\" content=\"{host}{path[1..]}\"", html);
+        }
     }
 
     [Fact]
@@ -96,8 +110,8 @@ public abstract class MirrorSiteTests(TestSite site)
             using var answer = await GetFromHostAsync(site.Mirror.Authority, address);
             var text = await answer.Content.ReadAsStringAsync();
             Assert.DoesNotContain(TestSite.UnreachableMirror, text);
-            // The list of other addresses on an article's page is the one place where a mirror is named.
-            Assert.Equal(address == path ? 1 : 0, text.Split(site.Mirror.Authority).Length - 1);
+            // Only an article names a mirror: among its other addresses, and twice in its link preview.
+            Assert.Equal(address == path ? 3 : 0, text.Split(site.Mirror.Authority).Length - 1);
         }
     }
 
@@ -120,6 +134,9 @@ public abstract class MirrorSiteTests(TestSite site)
             var stopped = Stopwatch.GetElapsedTime(started);
             await site.ExpectAsync("a page without it", async () =>
                 !(await site.GetTextAsync(path)).Contains(site.Mirror.Authority)
+            );
+            await site.ExpectAsync("an empty list for browsers", async () =>
+                (await site.GetTextAsync("/_mirrors.json")).Contains("\"origins\":[]")
             );
             TestContext.Current.TestOutputHelper!.WriteLine(
                 $"{site.Shape}: a mirror stopped {stopped.TotalMilliseconds:0} ms after the order and was off the page after {Stopwatch.GetElapsedTime(started).TotalMilliseconds:0} ms"

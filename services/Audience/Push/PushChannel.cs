@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
@@ -168,7 +167,7 @@ internal sealed class PushChannel(
             Lang = sending.Language,
             Tag = articleId,
         };
-        return new(JsonSerializer.Serialize(new { web_push = 8030, notification }, JsonDefaults.Options))
+        return new(PushPayload.Write(notification, message.Mirrors))
         {
             Topic = articleId,
             TimeToLive = (int)TimeToLive.TotalSeconds,

@@ -47,6 +47,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
             Hour = int.TryParse(form["hour"], CultureInfo.InvariantCulture, out var hour) ? hour : -1,
             Day = Enum.TryParse<DayOfWeek>(form["day"], out var day) ? day : DayOfWeek.Friday,
             Mail = SettingsForm.ReadMailIdentity(form, "mail"),
+            NamesMirrors = form.ContainsKey("namesMirrors"),
         };
 
     private async Task<IResult> ShowAsync(string? id, NewsletterOptions? typed = null, Problem? problem = null)

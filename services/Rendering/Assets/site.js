@@ -343,7 +343,8 @@
     await new Promise(done => setTimeout(done, Math.random() * 4e3));
     const answer = await fetch(location.href, { cache: 'no-cache' }),
       now = new DOMParser().parseFromString(await answer.text(), 'text/html');
-    if (answer.status === 410 || answer.status === 451)
+    // Somebody else's block page may have the same status.
+    if ([410, 451].includes(answer.status) && now.querySelector('script[data-gone]'))
       return change({ id: own, kind: 'withdrawn', path: location.pathname });
     const script = now.querySelector('script[data-live]')?.dataset;
     window.showPosts?.(now, notice, hide);

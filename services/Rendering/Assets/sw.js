@@ -1,12 +1,22 @@
 // Service worker for offline reading. It saves the last fifty pages with their pictures and files. While the server
 // answers, every page comes from the server; a saved copy is shown only without an answer. Articles that the reader has
-// saved are each in a cache of their own.
+// saved are each in a cache of their own. When the site cannot be reached, it links to the same page on the mirrors.
 'use strict';
 const PAGES = 'pages-1',
   FILES = 'files-1',
+  // The list of mirrors, and the offline pages with their scripts. Pictures cannot push them out.
+  FALLBACK = 'fallback-1',
+  MIRRORS = '/_mirrors.json',
+  MIRROR_SECTION = '<section data-mirrors',
   MOST_PAGES = 50,
   MOST_FILES = 250,
-  PATIENCE = 8000;
+  PATIENCE = 3000,
+  MINUTE = 6e4,
+  DAY = 864e5;
+// By URL: requests that outlasted the patience, and responses for the reload that follows. Both are only in memory,
+// because they may be a member's pages.
+const pending = new Map(),
+  ready = new Map();
 const offline = language => `/offline.${language}.html`;
 // The newsroom, the operators' pages and the API show what is not public. A saved thread would keep removed comments.
 const isPrivate = url => /^\/(newsroom|ops|api|_comments)(\/|$)/i.test(new URL(url).pathname);
@@ -16,7 +26,7 @@ self.addEventListener('activate', event =>
   event.waitUntil(
     (async () => {
       for (const name of await caches.keys())
-        if (![PAGES, FILES, 'push'].includes(name) && !name.startsWith('saved ')) await caches.delete(name);
+        if (![PAGES, FILES, FALLBACK, 'push'].includes(name) && !name.startsWith('saved ')) await caches.delete(name);
       await self.clients.claim();
     })(),
   ),
@@ -37,16 +47,20 @@ self.addEventListener('message', event =>
         if (url.origin !== location.origin || isPrivate(url) || place > MOST_FILES) return;
         const answer = await fetch(url, { cache: place ? 'force-cache' : 'no-cache' });
         if (place === 0) await keep(url.href, answer);
+        else if (isHtml(answer)) return;
         else if (isFile(null, url) || /^image\//.test(answer.headers.get('Content-Type')))
           await store(FILES, MOST_FILES, url.href, answer);
       }),
     ),
   ),
 );
+self.addEventListener('message', event => event.ports[0] && event.waitUntil(resume(event.data, event.ports[0])));
 
 // The payload is declarative Web Push, which Safari shows without this worker.
 self.addEventListener('push', event => {
-  const { title, navigate, ...options } = event.data.json().notification;
+  const { notification, mirrors } = event.data.json();
+  const { title, navigate, ...options } = notification;
+  if (mirrors) event.waitUntil(storeNewerMirrors(mirrors));
   event.waitUntil(self.registration.showNotification(title, { ...options, data: navigate }));
 });
 
@@ -74,58 +88,193 @@ self.addEventListener('notificationclick', event => {
 const isFile = (destination, url) =>
   /^(image|font|script|style)$/.test(destination) || url.pathname.startsWith('/assets/');
 
-async function page(event) {
-  const request = event.request;
+const isHtml = answer => !!answer.headers.get('Content-Type')?.startsWith('text/html');
+const find = (address, cacheName) => caches.match(address, { ignoreVary: true, cacheName });
+
+// Earlier releases send both marks too, so a kill is recognised during an upgrade and from a CDN's cache. A CDN may
+// replace the headers or the error page: one mark is enough.
+async function isOwn(answer) {
+  if (answer.headers.get('Content-Security-Policy')?.includes("font-src 'self'; manifest-src 'self'; connect-src"))
+    return true;
+  return isHtml(answer) && (await answer.clone().text()).includes('data-gone=');
+}
+
+async function isBlock(answer) {
+  // A mirror that was switched off.
+  if (answer.status === 421) return true;
+  // A proxy asks for a password, or Cloudflare checks for robots.
+  if (answer.status === 401 || answer.headers.has('cf-mitigated')) return false;
+  if ((answer.ok && !isHtml(answer)) || (await isOwn(answer))) return false;
+  if (answer.status >= 400) return true;
+  // A redirect hides its headers, and a page may be that of another program on this host. A block hits the list too.
+  if (!answer.ok && !(await readMirrors())?.origins.length) return false;
+  return !(await fetchMirrors().catch(() => false));
+}
+
+// Resolves without an answer if the connection fails.
+async function ask(event) {
   try {
-    // After this time-out the saved copy is shown instead. A notice says how old it is.
-    const answer = await Promise.race([fetch(request), new Promise((_, late) => setTimeout(late, PATIENCE))]);
-    event.waitUntil(keep(request.url, answer.clone()));
-    return answer;
+    const answer = await fetch(event.request);
+    if (isHtml(answer) || !answer.ok) event.waitUntil(keep(event.request.url, answer.clone()));
+    return { answer, isForeign: await isBlock(answer) };
   } catch {
-    const cache = await caches.open(PAGES),
-      kept =
-        (await cache.match(request.url, { ignoreVary: true })) ||
-        (await caches.match(request.url, { ignoreVary: true }));
-    if (kept) {
-      event.waitUntil(tell(event.resultingClientId, Date.parse(kept.headers.get('Date')) || Date.now()));
-      return kept;
-    }
-    return (await otherwise(cache)) || Response.error();
+    return {};
   }
 }
 
-// The list of saved pages, in the language of the page that was read last.
-async function otherwise(cache) {
-  for (const request of (await cache.keys()).reverse()) {
-    const last = await cache.match(request, { ignoreVary: true }),
-      language = last && languageOf(await last.text()),
-      list = language && (await caches.match(offline(language), { ignoreVary: true }));
-    if (list) return list;
+async function page(event) {
+  const { url } = event.request;
+  const address = url.split('#')[0];
+  const late = ready.get(address);
+  ready.delete(address);
+  if (late?.until > Date.now()) return late.answer ?? fetch(event.request);
+
+  const asking = ask(event);
+  event.waitUntil(asking);
+  let outcome = await Promise.race([asking, new Promise(done => setTimeout(done, PATIENCE))]);
+  if (outcome?.answer && !outcome.isForeign) return outcome.answer;
+
+  // Storage may be broken, which must not cost a slow line its page.
+  const { kept, list, section, links } = await findFallback(address).catch(() => ({}));
+  if (!kept && !(section && links.length)) {
+    outcome = await asking;
+    if (outcome.answer || !list) return outcome.answer ?? Response.error();
+  }
+  if (kept) event.waitUntil(tell(event.resultingClientId, Date.parse(kept.headers.get('Date')) || Date.now()));
+  if (!section) return kept ?? list;
+  if (outcome) pending.delete(address);
+  else pending.set(address, asking);
+
+  const state = encodeURIComponent(JSON.stringify({ url: address, links, isForeign: !!outcome?.isForeign }));
+  const filled = `${MIRROR_SECTION}="${state}"${section.slice(MIRROR_SECTION.length)}`;
+  const html = kept ? (await kept.text()) + filled : (await list.text()).replace(section, () => filled);
+  const headers = new Headers((kept ?? list).headers);
+  headers.delete('Content-Length');
+  headers.delete('Content-Encoding');
+  // A prefetch of this URL would use up the answer that waits for the reload.
+  headers.delete('Speculation-Rules');
+  // Even looking up a mirror's name would show it to the reader's provider.
+  headers.set('X-DNS-Prefetch-Control', 'off');
+  return new Response(html, { headers });
+}
+
+// A stand-in page waits for the late answer, or its reader accepts a foreign one. Its reload then gets that answer:
+// a new request would be just as slow.
+async function resume({ waitFor, accept }, port) {
+  const asking = pending.get(waitFor);
+  pending.delete(waitFor);
+  const { answer, isForeign } = (await asking) ?? {};
+  if (isForeign) return port.postMessage('foreign');
+  if (!answer && !accept) return;
+  ready.set(accept ?? waitFor, { answer, until: Date.now() + 1e4 });
+  port.postMessage('reload');
+}
+
+async function findFallback(address) {
+  const kept = (await find(address, PAGES)) ?? (await find(address));
+  const { pathname } = new URL(address);
+  const list = await findOfflinePage(kept ? languageOf(await kept.clone().text()) : pathname.split('/')[1]);
+  const section = list && cutMirrorSection(await list.clone().text());
+  const origins = (await readMirrors())?.origins ?? [];
+  const links = origins.filter(origin => origin !== location.origin).map(origin => origin + publicPath(pathname));
+  return { kept, list, section, links };
+}
+
+// The offline page of an earlier release has none.
+function cutMirrorSection(html) {
+  const start = html.indexOf(MIRROR_SECTION);
+  if (start >= 0) return html.slice(start, html.indexOf('</script>', start)) + '</script>';
+}
+
+// Others may run a mirror, so they get the home page in place of a private path, however it is spelled.
+function publicPath(path) {
+  try {
+    const first = decodeURIComponent(path).toLowerCase().split('/').find(Boolean);
+    if (['newsroom', 'ops', 'api', '_comments', '_account'].includes(first)) return '/';
+    return '/' + path.split('/').filter(Boolean).join('/');
+  } catch {
+    return '/';
   }
 }
+
+// The list of saved pages: in the given language, else in that of the page that was read last, else in any.
+async function findOfflinePage(language) {
+  const findIn = async language => (await find(offline(language), FALLBACK)) ?? find(offline(language));
+  let list = await findIn(language);
+  for (const request of (await (await caches.open(PAGES)).keys()).reverse())
+    list ??= await findIn(languageOf(await (await find(request, PAGES))?.text()));
+  for (const { url } of await (await caches.open(FALLBACK)).keys())
+    if (url.endsWith('.html')) list ??= await find(url, FALLBACK);
+  return list;
+}
+
+// An old list may name a domain that has a new owner.
+async function readMirrors() {
+  const list = await find(MIRRORS, FALLBACK)
+    .then(kept => kept?.json())
+    .catch(() => null);
+  if (Date.now() - list?.received < 90 * DAY) return list;
+}
+
+async function storeMirrors({ origins, time }) {
+  const urls = origins.map(origin => new URL(origin)).filter(url => ['https:', 'http:'].includes(url.protocol));
+  const list = { origins: urls.map(url => url.origin), time, received: Date.now() };
+  await (await caches.open(FALLBACK)).put(MIRRORS, new Response(JSON.stringify(list)));
+}
+
+async function storeNewerMirrors(list) {
+  if (!(Date.parse((await readMirrors())?.time) > Date.parse(list.time))) await storeMirrors(list);
+}
+
+// Tells whether the site itself answered. An earlier release or a starting one has no list, and the old list stays.
+async function fetchMirrors() {
+  const answer = await fetch(MIRRORS, { cache: 'no-store', redirect: 'manual' });
+  if (!answer.ok || isHtml(answer)) return isOwn(answer);
+  const list = await answer.json();
+  await storeMirrors(list).catch(() => {});
+  return Array.isArray(list.origins);
+}
+
+async function refreshMirrors() {
+  if (!(Math.abs(Date.now() - (await readMirrors())?.received) < 10 * MINUTE)) await fetchMirrors();
+}
+
+// Fetched again after a day, because the page contains the site's current design.
+async function refreshOfflinePage(language) {
+  const there = await find(offline(language), FALLBACK);
+  if (Date.now() - Date.parse(there?.headers.get('Date')) < DAY && cutMirrorSection(await there.text())) return;
+  const list = await fetch(offline(language));
+  if (!list.ok || !(await isOwn(list))) return;
+  const cache = await caches.open(FALLBACK);
+  for (const path of listScripts(await list.clone().text())) {
+    const script = await fetch(path);
+    if (!script.ok || isHtml(script)) return;
+    await cache.put(path, script);
+  }
+  await cache.put(offline(language), list);
+
+  const pages = await Promise.all((await cache.matchAll()).filter(isHtml).map(page => page.text()));
+  const used = pages.flatMap(listScripts);
+  for (const { url } of await cache.keys())
+    if (url.endsWith('.js') && !used.includes(new URL(url).pathname)) await cache.delete(url);
+}
+
+// A worker has no HTML parser.
+const listScripts = html => html.split('"').filter(value => value.startsWith('/assets/') && value.endsWith('.js'));
 
 async function keep(address, answer) {
+  if (!(await isOwn(answer))) return;
   const shelf = 'saved ' + new URL(address).pathname;
   if ([404, 410, 451].includes(answer.status))
     return Promise.all([caches.delete(shelf), (await caches.open(PAGES)).delete(address)]);
-  // Searches, errors and redirects are not worth saving, or must not be saved.
-  if (
-    answer.status !== 200 ||
-    answer.redirected ||
-    /no-store/.test(answer.headers.get('Cache-Control')) ||
-    !/^text\/html/.test(answer.headers.get('Content-Type'))
-  )
-    return;
-  if (await caches.has(shelf)) await (await caches.open(shelf)).put(address, answer.clone());
-  const copy = answer.clone();
-  await store(PAGES, MOST_PAGES, address, answer);
-  const language = languageOf(await copy.text());
-  const there = language && (await caches.match(offline(language), { ignoreVary: true }));
-  // Fetched again after a day, because the page contains the site's current design.
-  if (language && !(Date.now() - Date.parse(there?.headers.get('Date')) < 864e5)) {
-    const list = await fetch(offline(language));
-    if (list.ok) await store(FILES, MOST_FILES, offline(language), list);
+  if (answer.status !== 200 || !isHtml(answer)) return;
+  const language = languageOf(await answer.clone().text());
+  // Searches, restricted articles and redirects are not worth saving, or must not be saved.
+  if (!answer.redirected && !/no-store/.test(answer.headers.get('Cache-Control'))) {
+    if (await caches.has(shelf)) await (await caches.open(shelf)).put(address, answer.clone());
+    await store(PAGES, MOST_PAGES, address, answer);
   }
+  await Promise.allSettled([refreshMirrors(), language && refreshOfflinePage(language)]);
 }
 
 const languageOf = html => /<html[^>]* lang="([\w-]+)"/.exec(html)?.[1];
@@ -148,10 +297,11 @@ async function file(event) {
   if (kept && /immutable/.test(kept.headers.get('Cache-Control'))) return kept;
   try {
     const answer = await fetch(request);
+    if (kept && (isHtml(answer) || !answer.ok) && !(await isOwn(answer))) return kept;
     // The pictures of a draft have public addresses, so the page that asks for them decides.
     const client = await self.clients.get(event.clientId);
     if (client && isPrivate(client.url)) return answer;
-    if (answer.status === 200 && !/no-store/.test(answer.headers.get('Cache-Control')))
+    if (answer.status === 200 && !isHtml(answer) && !/no-store/.test(answer.headers.get('Cache-Control')))
       event.waitUntil(store(FILES, MOST_FILES, request.url, answer.clone()));
     return answer;
   } catch (error) {

@@ -13,11 +13,12 @@ internal static class HeadView
 {
     /// <summary>
     /// Renders the canonical address, link previews, feeds and structured data. Addresses are always those of the main
-    /// site, also on mirrors.
+    /// site, also on mirrors, except for an article's link preview.
     /// </summary>
-    public static SafeHtml Render(PageContext context, WebPage page) => Render(context.Site, context.Edition, page);
+    public static SafeHtml Render(PageContext context, WebPage page) =>
+        Render(context.Site, context.Edition, page, context.Mirror);
 
-    private static SafeHtml Render(SiteOptions site, Edition edition, WebPage page) =>
+    private static SafeHtml Render(SiteOptions site, Edition edition, WebPage page, string? mirror) =>
         SafeHtml.Format(
             $"""
             {Feeds(
@@ -30,7 +31,7 @@ internal static class HeadView
                 page.Path is null
                     ? SafeHtml.FromTrusted("<meta name=\"robots\" content=\"noindex\">\n")
                     : SafeHtml.Format(
-                        $"{Identity(site, page, page.Path)}{Card(site, edition, page, page.Path)}{StructuredData(site, edition, page, page.Path)}"
+                        $"{Identity(site, page, page.Path)}{Card(site, edition, page, page.Path, mirror)}{StructuredData(site, edition, page, page.Path)}"
                     )
             )}
             """
@@ -87,7 +88,7 @@ internal static class HeadView
     }
 
     // Open Graph (ogp.me), and the tags that X needs in addition.
-    private static SafeHtml Card(SiteOptions site, Edition edition, WebPage page, string path)
+    private static SafeHtml Card(SiteOptions site, Edition edition, WebPage page, string path, string? mirror)
     {
         var article = (page.Subject as PageSubject.ArticlePage)?.Article;
         var image = article is null
@@ -99,14 +100,20 @@ internal static class HeadView
             <meta property="og:site_name" content="{edition.Name}">
             <meta property="og:locale" content="{Locale(article?.Language ?? edition.Language)}">
             <meta property="og:title" content="{page.Title ?? edition.Name}">
-            <meta property="og:url" content="{site.AddressOf(path)}">
-            {Meta("og:description", page.Description)}{Picture(site, image)}{(
+            <meta property="og:url" content="{Move(site, site.AddressOf(path), mirror)}">
+            {Meta("og:description", page.Description)}{Picture(site, image, mirror)}{(
                 article is null ? SafeHtml.None : Story(article)
             )}<meta name="twitter:card" content="{(image is null ? "summary" : "summary_large_image")}">
 
             """
         );
     }
+
+    // Some messengers make the preview on the sender's phone, which is behind the block.
+    private static string Move(SiteOptions site, string url, string? mirror) =>
+        mirror is not null && url.StartsWith(site.AddressOf("/"), StringComparison.Ordinal)
+            ? mirror + url[site.AddressOf("").Length..]
+            : url;
 
     // Open Graph wants a territory: the one where most speak the language, if the tag has none.
     private static string Locale(string language)
@@ -121,13 +128,13 @@ internal static class HeadView
         }
     }
 
-    private static SafeHtml Picture(SiteOptions site, (PictureFile Image, string? Alt)? picture) =>
+    private static SafeHtml Picture(SiteOptions site, (PictureFile Image, string? Alt)? picture, string? mirror) =>
         picture is { } card
             ? SafeHtml.Format(
-                $"{Meta("og:image", card.Image.Address)}{Meta("og:image:width", card.Image.Width)}{Meta("og:image:height", card.Image.Height)}{Meta("og:image:alt", card.Alt)}"
+                $"{Meta("og:image", Move(site, card.Image.Address, mirror))}{Meta("og:image:width", card.Image.Width)}{Meta("og:image:height", card.Image.Height)}{Meta("og:image:alt", card.Alt)}"
             )
             : SafeHtml.Format(
-                $"{Meta("og:image", site.AddressOf(PublicationProfile.For(site).Icons.Large.Path))}{Meta("og:image:width", IconSet.LargeSize)}{Meta("og:image:height", IconSet.LargeSize)}"
+                $"{Meta("og:image", Move(site, site.AddressOf(PublicationProfile.For(site).Icons.Large.Path), mirror))}{Meta("og:image:width", IconSet.LargeSize)}{Meta("og:image:height", IconSet.LargeSize)}"
             );
 
     private static SafeHtml Story(Article article) =>

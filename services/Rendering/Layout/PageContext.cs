@@ -86,6 +86,9 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     /// </summary>
     public IReadOnlyList<string> OtherAddresses { get; init; } = [];
 
+    /// <summary>The origin of the mirror for which an article is rendered; null on the main host.</summary>
+    public string? Mirror { get; init; }
+
     /// <summary>
     /// The link to a built-in page. A section of the same name may own the plain URL, so the link then has an
     /// underscore, which no slug has.

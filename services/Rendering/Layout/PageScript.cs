@@ -32,6 +32,9 @@ internal static class PageScript
     /// <summary>The script of the form for notifications.</summary>
     public static Asset Push { get; } = Load("push.js");
 
+    /// <summary>The script that links to mirrors when the site cannot be reached.</summary>
+    public static Asset Unreachable { get; } = Load("unreachable.js");
+
     /// <summary>The service worker. Its address is fixed, because browsers look there for a new version.</summary>
     public static Asset Worker { get; } = Load("sw.js") with { Path = "/sw.js" };
 
@@ -59,7 +62,7 @@ internal static class PageScript
         {
             Strings = strings,
             Title = strings.OfflineTitle,
-            Main = Component.Render("offline", strings, new { }),
+            Main = Component.Render("offline", strings, new { Unreachable.Path }),
         };
 
     /// <summary>The articles that the reader has saved on the device; the script fills the list.</summary>

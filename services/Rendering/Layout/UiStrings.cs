@@ -105,6 +105,12 @@ internal sealed record UiStrings
 
     public required string OfflineText { get; init; }
 
+    public required string UnreachableTitle { get; init; }
+
+    public required string TryMirrors { get; init; }
+
+    public required string ContinueAnyway { get; init; }
+
     public required string SignIn { get; init; }
 
     public required string BecomeMember { get; init; }

@@ -15,6 +15,7 @@ internal sealed class AudienceRoutes(
     ReadModelUpdater updater,
     PageContextBuilder contexts,
     MessageRenderer messages,
+    MirrorAddresses mirrors,
     PictureRules pictures,
     IOptions<SiteOptions> site
 )
@@ -64,8 +65,9 @@ internal sealed class AudienceRoutes(
             {
                 Draft = Paywall.Split(pictures.Apply(draft with { Status = ArticleStatus.Published })),
             };
-        return await messages.RenderAsync(order, FindEdition(order.Language), cancellation) is { } message
-            ? Results.Ok(message)
+        var message = await messages.RenderAsync(order, FindEdition(order.Language), cancellation, mirrors.Addresses);
+        return message is not null
+            ? Results.Ok(message with { Mirrors = mirrors.CreateList() })
             : Results.Problem("There is no published story to send.", statusCode: StatusCodes.Status404NotFound);
     }
 

@@ -27,6 +27,9 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
         site.Colour.Light ?? DefaultAccent
     );
 
+    /// <summary>The origins of the working mirrors.</summary>
+    public IReadOnlyList<string> Mirrors { get; init; } = [];
+
     private UiStrings Strings => edition.Strings;
 
     private string? Newsletter => order is { Kind: not MessageKind.Confirmation, Newsletters: [var id] } ? id : null;
@@ -38,7 +41,9 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     {
         if (order.Token is null)
             return message;
-        var body = SafeHtml.Format($"{RenderMasthead()}{content}{RenderSponsor(sponsor)}{RenderFooter(order.Token)}");
+        var body = SafeHtml.Format(
+            $"{RenderMasthead()}{content}{RenderMirrors(message)}{RenderSponsor(sponsor)}{RenderFooter(order.Token)}"
+        );
         return message with { Html = Frame(message.Subject, body).ToString(), Text = MailBody.ToText(body) };
     }
 
@@ -171,6 +176,18 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             {sponsor.Text}</p></div>
             """
         );
+    }
+
+    // No link has the reader's token, which a mirror's operator could read.
+    private SafeHtml RenderMirrors(RenderedMessage message)
+    {
+        if (Mirrors.Count == 0 || site.FindNewsletter(Newsletter) is not { NamesMirrors: true })
+            return SafeHtml.None;
+        var path = order.Kind == MessageKind.Digest ? edition.Home : new Uri(message.Url).AbsolutePath;
+        var links = Mirrors.Select(mirror =>
+            Whisper(SafeHtml.Format($"<a href=\"{mirror}{path}\" style=\"color:inherit\">{new Uri(mirror).Host}</a>"))
+        );
+        return SafeHtml.Join(links.Prepend(Whisper(SafeHtml.Format($"{Strings.TryMirrors}"))));
     }
 
     private SafeHtml RenderMasthead() =>

@@ -30,9 +30,17 @@ internal sealed class MessageRenderer(
     private const int SummaryLength = 240;
 
     /// <summary>The message; null if none of its stories may be sent.</summary>
-    public async Task<RenderedMessage?> RenderAsync(MessageOrder order, Edition edition, CancellationToken cancellation)
+    public async Task<RenderedMessage?> RenderAsync(
+        MessageOrder order,
+        Edition edition,
+        CancellationToken cancellation,
+        IReadOnlyList<string>? mirrors = null
+    )
     {
-        var view = new MailView(site.Value, edition, order, LegalPages.Resolve(records, edition.Language));
+        var view = new MailView(site.Value, edition, order, LegalPages.Resolve(records, edition.Language))
+        {
+            Mirrors = mirrors ?? [],
+        };
         if (order.Kind == MessageKind.Confirmation)
             return view.Complete(new($"{edition.Name}: {edition.Strings.Confirm}", "", "", []), view.AskToConfirm());
         if (order is { Kind: MessageKind.Code, Content: { } code })

@@ -35,7 +35,8 @@ internal sealed class ArticlePages(
     public async Task<PageResponse?> FindAsync(
         string path,
         CancellationToken cancellation,
-        PageVariant variant = PageVariant.Teaser
+        PageVariant variant = PageVariant.Teaser,
+        string? mirror = null
     )
     {
         var (address, postId) = ArticleUrls.SplitPost(path);
@@ -55,7 +56,7 @@ internal sealed class ArticlePages(
             {
                 Article = article,
             },
-            _ => await RenderAsync(article, postId, cachedRelated, variant, cancellation),
+            _ => await RenderAsync(article, postId, cachedRelated, variant, cancellation, mirror: mirror),
         };
     }
 
@@ -121,7 +122,8 @@ internal sealed class ArticlePages(
         IReadOnlyList<Article>? cached,
         PageVariant variant,
         CancellationToken cancellation,
-        bool isPreview = false
+        bool isPreview = false,
+        string? mirror = null
     )
     {
         if (variant == PageVariant.Whole)
@@ -146,6 +148,7 @@ internal sealed class ArticlePages(
         var (context, sameStory) = (
             await contextTask with
             {
+                Mirror = mirror,
                 Sponsor = sponsors.Choose(SponsorSlot.Article, article),
                 MostRead = [.. (await mostReadTask).Where(other => other.Id != article.Id)],
             },

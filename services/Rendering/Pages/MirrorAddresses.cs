@@ -23,6 +23,17 @@ internal sealed partial class MirrorAddresses(
     /// <summary>Absolute addresses without a trailing slash, in the order of the configuration.</summary>
     public IReadOnlyList<string> Addresses => reachableAddresses;
 
+    /// <summary>The list for browsers; null until the state is known, since an empty one deletes theirs.</summary>
+    public MirrorList? CreateList()
+    {
+        lock (gate)
+        {
+            if (lastState is null && configuredAddresses.Count > 0)
+                return null;
+            return new(Addresses.Count == 0 ? [] : [.. Addresses, site.Value.AddressOf("")], time.Now());
+        }
+    }
+
     /// <summary>
     /// Applies a state of the mirrors unless a newer one is known. If the addresses change, it drops the pages that
     /// show them from the gateways.

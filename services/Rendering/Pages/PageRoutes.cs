@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Rendering.Branding;
@@ -108,6 +109,7 @@ internal static partial class PageRoutes
             (string language, SitePages site, CancellationToken cancellation) =>
                 site.GetOfflineAsync(language, cancellation)
         );
+        pages.MapMethods(MirrorList.Path, Reading, ServeMirrors);
         // Clients of the API get problem details instead of a page.
         routes
             .MapMethods("/api/{**path}", Reading, () =>
@@ -134,6 +136,14 @@ internal static partial class PageRoutes
     /// <summary>The gateway makes its own requests, and passes on no header of a reader's.</summary>
     public static PageVariant ReadVariant(HttpRequest request) =>
         Enum.TryParse(request.Headers[PageHeaderNames.Variant], out PageVariant variant) ? variant : PageVariant.Teaser;
+
+    private static PageResponse ServeMirrors(MirrorAddresses mirrors, MessagePages messages)
+    {
+        if (mirrors.CreateList() is not { } list)
+            return messages.Unavailable();
+        var json = JsonSerializer.SerializeToUtf8Bytes(list, JsonDefaults.Options);
+        return new(StatusCodes.Status200OK, "application/json", json) { Tags = [PageTags.Mirrors] };
+    }
 
     private static PageResponse ServeForEver(Asset asset) =>
         new(StatusCodes.Status200OK, asset.MediaType, asset.Content) { CacheControl = PageResponse.Immutable };

@@ -46,7 +46,10 @@ internal sealed class SitePages(
     )
     {
         var address = path.Value ?? "";
-        if (await articles.FindAsync(address, cancellation, variant) is { } article)
+        var mirror = query[BroadcastPaths.MirrorParameter] is [{ } host]
+            ? site.Value.MirrorsByHost().GetValueOrDefault(host)?.GetLeftPart(UriPartial.Authority)
+            : null;
+        if (await articles.FindAsync(address, cancellation, variant, mirror) is { } article)
             return article;
         if (!updater.IsComplete)
             return messages.Unavailable();

@@ -1,8 +1,7 @@
 namespace Broadsheet.Site;
 
 /// <summary>
-/// The paths of the TV and podcast feeds. Their URLs must be absolute, so they are the only pages that differ on a
-/// mirror.
+/// The paths of the TV and podcast feeds. Their URLs must be absolute, so they differ on a mirror.
 /// </summary>
 public static class BroadcastPaths
 {

@@ -57,6 +57,21 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
     }
 
     [Fact]
+    public async Task A_notification_carries_the_working_mirrors()
+    {
+        await Site.ExpectAsync("the mirror", async () =>
+            (await Site.GetTextAsync("/_mirrors.json")).Contains(Site.Mirror.Authority)
+        );
+        await using var device = await SubscribeAsync(Breaking);
+
+        await Letter.PublishAsync(new { urgency = 1 });
+
+        var origins = device.LastMirrors!["origins"]!.AsArray().GetValues<string>();
+        Assert.Equal([Site.Mirror, Site.Address], origins.Select(origin => new Uri(origin)));
+        Assert.InRange((DateTimeOffset)device.LastMirrors["time"]!, Site.Now.AddHours(-1), Site.Now);
+    }
+
+    [Fact]
     public async Task The_daily_limit_keeps_room_for_breaking_news()
     {
         await Site.AdvancePastAsync(new(Site.Now.AddDays(1).Date, TimeSpan.Zero));

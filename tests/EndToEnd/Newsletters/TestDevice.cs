@@ -25,6 +25,8 @@ public sealed class TestDevice : IAsyncDisposable
     public List<JsonNode> Notifications =>
         [.. Requests.Select(request => JsonNode.Parse(Decrypt(request.Body))!["notification"]!)];
 
+    public JsonNode? LastMirrors => JsonNode.Parse(Decrypt(Requests.Last().Body))!["mirrors"];
+
     private byte[] PublicKey => [4, .. key.ExportParameters(false).Q.X!, .. key.ExportParameters(false).Q.Y!];
 
     public static async Task<TestDevice> StartAsync()

@@ -31,11 +31,15 @@ public sealed class LocalWebServer : IAsyncDisposable
     /// <summary>
     /// Starts a server that answers with <paramref name="answer"/>. With a certificate it uses HTTPS.
     /// </summary>
-    public static async Task<LocalWebServer> StartAsync(RequestDelegate answer, X509Certificate2? certificate = null)
+    public static async Task<LocalWebServer> StartAsync(
+        RequestDelegate answer,
+        X509Certificate2? certificate = null,
+        int port = 0
+    )
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(ListenAddress, 0, listener =>
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(ListenAddress, port, listener =>
             {
                 if (certificate is not null)
                     listener.UseHttps(certificate);

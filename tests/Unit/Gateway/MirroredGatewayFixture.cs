@@ -15,6 +15,9 @@ namespace Broadsheet.Tests.Unit.Gateway;
 /// </summary>
 public sealed class MirroredGatewayFixture : GatewayFixture
 {
+    /// <summary>An article that Rendering fails to render for a mirror.</summary>
+    public const string MainOnlyArticle = "/news/ferry-abcdefgh23456222";
+
     /// <summary>Paths of cacheable pages, with their types and lengths.</summary>
     public static readonly (string Path, string Type, int Length)[] CacheablePages =
     [
@@ -92,6 +95,9 @@ public sealed class MirroredGatewayFixture : GatewayFixture
                     )
                     .AsTask();
             });
+        routes.MapGet(MainOnlyArticle, (string? mirror) =>
+            mirror is null ? Results.Text("main") : Results.StatusCode(500)
+        );
         base.MapServices(routes);
     }
 

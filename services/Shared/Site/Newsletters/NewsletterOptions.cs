@@ -34,6 +34,10 @@ public sealed class NewsletterOptions
     /// <summary>The sender and logo of its mail, if they differ from the edition's.</summary>
     public MailIdentity? Mail { get; set; }
 
+    /// <summary>Whether its mail links to the working mirrors, for readers who cannot reach the site.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NamesMirrors { get; set; }
+
     /// <summary>The first fault of a list, with the number of its entry; null if there is none.</summary>
     public static string? FindProblem(IReadOnlyList<NewsletterOptions> newsletters) =>
         newsletters

@@ -15,4 +15,7 @@ public sealed record RenderedMessage(string Subject, string Summary, string Url,
 
     /// <summary>The access levels that its first story admits; null if that is free.</summary>
     public IReadOnlyList<string>? RestrictedTo { get; init; }
+
+    /// <summary>The list that a notification carries; null if it is not known.</summary>
+    public MirrorList? Mirrors { get; init; }
 }

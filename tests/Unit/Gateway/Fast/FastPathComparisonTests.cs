@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using Broadsheet.Gateway.Cache;
+using Broadsheet.Gateway.Routing;
 using Broadsheet.Site;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -100,19 +101,19 @@ public sealed partial class FastPathComparisonTests(MirroredGatewayFixture edge)
     {
         var tags = new List<string>();
         foreach (var (path, _, _) in MirroredGatewayFixture.CacheablePages)
+        foreach (var host in (string[])["plain.example", "secure.example", "news.example"])
         {
             foreach (var coding in new[] { "gzip", "br", "identity" })
             {
-                using var request = new HttpRequestMessage(HttpMethod.Get, path)
-                {
-                    Headers = { Host = "plain.example" },
-                };
+                using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { Host = host } };
+                request.Headers.Add("X-Forwarded-Proto", "https");
                 request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue(coding));
                 using var answer = await edge.Client.SendAsync(request);
                 Assert.True(answer.IsSuccessStatusCode, path);
                 tags.Add(answer.Headers.ETag!.ToString());
             }
-            var target = BroadcastPaths.Matches(path) ? path + "?mirror=plain.example" : path;
+            var differs = BroadcastPaths.Matches(path) || RequestRoute.IsArticle(path);
+            var target = differs && host != "news.example" ? $"{path}?mirror={host}" : path;
             Assert.True(edge.Services.GetRequiredService<PageCache>().TryServe(target, out var served), path);
             served.Page!.CompressFully();
         }
