@@ -14,6 +14,7 @@ using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Reads;
 using Broadsheet.Rendering.Redirects;
+using Broadsheet.Rendering.Social;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
@@ -121,5 +122,6 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
     {
         routes.MapPages();
         AudienceRoutes.Map(routes);
+        SocialBriefs.Map(routes);
     }
 }

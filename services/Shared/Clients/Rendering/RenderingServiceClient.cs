@@ -4,6 +4,7 @@ using Broadsheet.Site.Comments;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Social;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Clients.Rendering;
@@ -40,6 +41,20 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
 
     public Task<Result<List<NewStory>>> ListNewStoriesAsync(NewStoryQuery query, CancellationToken cancellation) =>
         PostAsync<List<NewStory>>(NewStoryQuery.Path, query, cancellation);
+
+    public Task<Result<SocialBrief>> CreateBriefAsync(Article article, CancellationToken cancellation) =>
+        PostAsync<SocialBrief>(SocialBrief.Path, article, cancellation);
+
+    /// <summary>A file such as the site's icon; empty if there is none.</summary>
+    public Task<Result<byte[]>> ReadFileAsync(string path, CancellationToken cancellation) =>
+        SendAsync<byte[]>(
+            new(HttpMethod.Get, path),
+            async response =>
+                response.IsSuccessStatusCode
+                    ? await response.Content.ReadAsByteArrayAsync(cancellation)
+                    : Array.Empty<byte>(),
+            cancellation
+        );
 
     /// <summary>The articles that readers have or had, by the ids that were asked for.</summary>
     public Task<Result<Dictionary<string, CommentedArticle>>> FindCommentedAsync(
