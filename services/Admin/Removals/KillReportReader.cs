@@ -67,7 +67,8 @@ internal sealed partial class KillReportReader(
             )
         )
             await RepeatAsync(id, now, cancellation);
-        return report;
+        var outside = await OutsideTargets.ListAsync(services, id, cancellation);
+        return report with { Targets = [.. report.Targets, .. outside] };
     }
 
     private async Task RepeatAsync(string id, DateTimeOffset now, CancellationToken cancellation)

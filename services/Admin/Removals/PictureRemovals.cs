@@ -16,6 +16,7 @@ internal sealed class PictureRemovals(
     ProcessReporter reporter,
     IBus bus,
     BusConnectionMonitor connection,
+    IServiceProvider services,
     TimeProvider time
 )
 {
@@ -58,7 +59,10 @@ internal sealed class PictureRemovals(
             && (IsGatewayWaiting(report) || !await purges.IsPendingAsync(PictureTag.FromId(id), cancellation))
         )
             await RequestReceiptsAsync(id, cancellation);
-        return report;
+        if (report is null)
+            return null;
+        var outside = await OutsideTargets.ListAsync(services, id, cancellation);
+        return report with { Targets = [.. report.Targets, .. outside] };
     }
 
     private static bool IsGatewayWaiting(PictureRemovalReport? report) =>

@@ -19,4 +19,13 @@ public sealed record RemovalTarget(
     public const string Waiting = "waiting";
 
     public const string Down = "down";
+
+    /// <summary>The social account that has a post of it.</summary>
+    public string? Account { get; init; }
+
+    /// <summary>The URL of that post, or of the account if it is not known.</summary>
+    public string? Url { get; init; }
+
+    /// <summary>True if it waits for a person, because the site cannot remove the post.</summary>
+    public bool? NeedsPerson { get; init; }
 }

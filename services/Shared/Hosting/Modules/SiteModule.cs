@@ -42,6 +42,15 @@ public abstract class SiteModule(ModuleManifest manifest)
         CancellationToken cancellation
     ) => Task.FromResult<IReadOnlyList<DateTimeOffset?>>([]);
 
+    /// <summary>
+    /// Lists for the kill report where a module beside Admin has put the article or picture with an id.
+    /// </summary>
+    public virtual Task<IReadOnlyList<OutsideCopy>> ListOutsideCopiesAsync(
+        IServiceProvider services,
+        string id,
+        CancellationToken cancellation
+    ) => Task.FromResult<IReadOnlyList<OutsideCopy>>([]);
+
     /// <summary>Tells a module beside Admin that a restore is writing to another service.</summary>
     public virtual Task NoteRestoreAsync(IServiceProvider services, CancellationToken cancellation) =>
         Task.CompletedTask;
