@@ -19,6 +19,7 @@ using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Publication;
+using Broadsheet.Social;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Stores.Inventory;
@@ -30,7 +31,7 @@ namespace Broadsheet.Ingestion;
 
 /// <summary>
 /// Accepts articles from the API, saved pages and feeds, normalises them and sends them to Storage. Its program also
-/// hosts three other modules, and gives them its database and its settings.
+/// hosts four other modules, and gives them its database and its settings.
 /// </summary>
 public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceOptions.IngestionName))
 {
@@ -44,7 +45,7 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
     /// settings and webhooks are back before articles and sources are.
     /// </summary>
     public static IReadOnlyList<SiteModule> Modules { get; } =
-    [new IngestionService(), new AdminModule(), new WebhooksModule(), new PublicationModule()];
+    [new IngestionService(), new AdminModule(), new WebhooksModule(), new SocialModule(), new PublicationModule()];
 
     public override void Add(WebApplicationBuilder builder)
     {

@@ -14,6 +14,7 @@ public sealed partial class OutboundConnectionTests
     [
         "services/Ingestion",
         "services/Publication",
+        "services/Social",
         "services/Webhooks",
         "services/Admin",
         "services/Shared/Api",

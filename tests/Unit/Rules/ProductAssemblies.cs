@@ -18,6 +18,7 @@ using Broadsheet.Rendering;
 using Broadsheet.S3;
 using Broadsheet.Search;
 using Broadsheet.Site;
+using Broadsheet.Social;
 using Broadsheet.Storage;
 using Broadsheet.Stores;
 using Broadsheet.Text;
@@ -50,6 +51,7 @@ internal static class ProductAssemblies
         typeof(Fetcher).Assembly,
         typeof(IngestionService).Assembly,
         typeof(PublicationModule).Assembly,
+        typeof(SocialModule).Assembly,
         typeof(WebhooksModule).Assembly,
         typeof(AdminModule).Assembly,
         typeof(StorageService).Assembly,

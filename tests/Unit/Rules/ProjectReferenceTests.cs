@@ -40,11 +40,12 @@ public sealed class ProjectReferenceTests
             "Api Clients Content Contracts Fetching Formats Hosting Imaging Site Stores Text Themes Web",
             ""
         ),
+        ["services/Social"] = ("Api Clients Contracts Fetching Hosting Site Stores Web", ""),
         ["services/Webhooks"] = ("Api Clients Contracts Fetching Hosting Site Stores Text Web", ""),
         ["services/Admin"] = ("Api Clients Contracts Formats Hosting Site Stores Text Tool Web", "Cronos"),
         ["services/Ingestion"] = (
             "Admin Api Clients Content Contracts Fetching Formats Hosting Imaging Publication "
-                + "Site Stores Text Tool Web Webhooks",
+                + "Site Social Stores Text Tool Web Webhooks",
             "Microsoft.AspNetCore.OpenApi"
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores Text", ""),

@@ -22,6 +22,12 @@ public sealed class SavedConnections
         return latest?.Values.Count > 0 ? latest : null;
     }
 
+    /// <summary>Whether a connection whose name begins with a prefix is connected.</summary>
+    public bool HasAny(string prefix) =>
+        byService
+            .SelectMany(service => service.Value)
+            .Any(saved => saved.Values.Count > 0 && saved.Name.StartsWith(prefix, StringComparison.Ordinal));
+
     public void Replace(string service, IReadOnlyList<SavedConnection> connections)
     {
         byService[service] = connections;

@@ -1,0 +1,141 @@
+using Broadsheet.Api;
+using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Outside;
+using Broadsheet.Social.Sending;
+
+namespace Broadsheet.Social.Desk;
+
+/// <summary>The endpoints of social accounts and posts.</summary>
+internal static class SocialApi
+{
+    private const string Json = "application/json";
+
+    public static void MapSocialAccounts(this RouteGroupBuilder api)
+    {
+        api.MapGet("/social/accounts", (AccountDesk desk, CancellationToken cancellation) =>
+                desk.ListAsync(cancellation)
+            )
+            .WithSummary("List the social accounts");
+        api.MapPost("/social/accounts", (HttpRequest request, AccountDesk desk) => SaveAsync(null, request, desk))
+            .Audit("social.saved")
+            .Accepts<SocialAccountOrder>(Json)
+            .WithSummary("Connect a social account, after checking its token")
+            .Produces<SocialAccountReport>()
+            .ProducesProblem(400)
+            .ProducesProblem(409)
+            .ProducesProblem(422);
+        api.MapPut("/social/accounts/{id}", (string id, HttpRequest request, AccountDesk desk) =>
+                SaveAsync(id, request, desk)
+            )
+            .AllowDiskReserve()
+            .Audit("social.saved")
+            .Accepts<SocialAccountOrder>(Json)
+            .WithSummary("Replace the settings of a social account, and optionally its token")
+            .Produces<SocialAccountReport>()
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(422);
+        api.MapDelete("/social/accounts/{id}", async (string id, AccountDesk desk) =>
+                Respond(await desk.DisconnectAsync(id, default))
+            )
+            .Audit("social.removed")
+            .WithSummary("Disconnect a social account; its posts stay")
+            .Produces<SocialAccountReport>()
+            .ProducesProblem(404);
+    }
+
+    public static void MapSocialPosts(this RouteGroupBuilder api)
+    {
+        var article = api.MapGroup("/social/articles/{id}").ProducesProblem(404);
+        article.MapGet("", ListAsync).WithSummary("List an article's social posts").Produces<List<SocialPostReport>>();
+        article
+            .MapPost("/preview", PreviewAsync)
+            .AllowDiskReserve()
+            .Accepts<Article>(Json)
+            .WithSummary("List the social posts that the article of a preview would get")
+            .Produces<List<SocialPostReport>>()
+            .ProducesProblem(400);
+        article
+            .MapPatch("", ChooseAsync)
+            .AllowDiskReserve()
+            .Accepts<SocialChoice[]>(Json)
+            .WithSummary("Choose the accounts and texts of an article's posts, also before sending the article")
+            .Produces(204)
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+        article
+            .MapPost("/posts/{account}", OrderAsync)
+            .AllowDiskReserve()
+            .Accepts<SocialOrder>(Json)
+            .WithSummary("Send, replace or delete a social post, or settle an unknown outcome")
+            .Produces(202)
+            .ProducesProblem(400)
+            .ProducesProblem(409);
+    }
+
+    private static async Task<IResult> SaveAsync(string? id, HttpRequest request, AccountDesk desk)
+    {
+        var order = await RequestBody.ReadJsonAsync<SocialAccountOrder>(request, isContent: false);
+        return Respond(
+            order.Ok ? await desk.SaveAsync(id, order.Value, request.HttpContext.RequestAborted) : order.Problem
+        );
+    }
+
+    private static async Task<IResult> ListAsync(string id, HttpRequest request, PostDesk desk, PostReporter reporter)
+    {
+        var cancellation = request.HttpContext.RequestAborted;
+        var target = await desk.FindAsync(id, RequestActor.GetSections(request), cancellation);
+        return target.Ok
+            ? Results.Ok(await reporter.ListAsync(target.Value, null, cancellation))
+            : target.Problem.ToHttpResult();
+    }
+
+    private static Task<IResult> PreviewAsync(string id, HttpRequest request, PostDesk desk, PostReporter reporter) =>
+        HandleAsync<Article>(id, request, desk, async (target, article) =>
+        {
+            if (!RequestActor.MayRead(request))
+                return new Problem(
+                    "This shows the editors' texts, so it needs the scope read too.",
+                    403
+                ).ToHttpResult();
+            if (article is not { Language: not null, Section: [_, ..] } || article.Section.Any(string.IsNullOrEmpty))
+                return new Problem("Send the field article of a response of POST /api/preview.").ToHttpResult();
+            return Results.Ok(await reporter.ListAsync(target, article, request.HttpContext.RequestAborted));
+        });
+
+    private static Task<IResult> ChooseAsync(string id, bool? dryRun, HttpRequest request, PostDesk desk) =>
+        HandleAsync<SocialChoice[]>(id, request, desk, async (target, choices) =>
+            (await desk.ChooseAsync(target, choices, dryRun == true))?.ToHttpResult() ?? Results.NoContent()
+        );
+
+    private static Task<IResult> OrderAsync(string id, string account, HttpRequest request, PostDesk desk) =>
+        HandleAsync<SocialOrder>(id, request, desk, async (target, order) =>
+        {
+            if (await desk.OrderAsync(target, account, order) is { } problem)
+                return problem.ToHttpResult();
+            await ApiAudit.RecordAsync(request, "social." + order.Action, target.Id);
+            var network = target.Accounts.Single(one => one.Id == account).Network;
+            request
+                .HttpContext.RequestServices.GetRequiredKeyedService<OutsideMonitor>(NetworkJob.GetName(network))
+                .Wake();
+            return Results.Accepted();
+        });
+
+    private static async Task<IResult> HandleAsync<T>(
+        string id,
+        HttpRequest request,
+        PostDesk desk,
+        Func<PostTarget, T, Task<IResult>> handle
+    )
+        where T : class
+    {
+        var target = await desk.FindAsync(id, RequestActor.GetSections(request), request.HttpContext.RequestAborted);
+        if (!target.Ok)
+            return target.Problem.ToHttpResult();
+        var body = await RequestBody.ReadJsonAsync<T>(request, isContent: false);
+        return body.Ok ? await handle(target.Value, body.Value) : body.Problem.ToHttpResult();
+    }
+
+    private static IResult Respond(Result<SocialAccountReport> result) =>
+        result.Ok ? Results.Ok(result.Value) : result.Problem.ToHttpResult();
+}

@@ -1,0 +1,66 @@
+using Broadsheet.Social.Networks;
+
+namespace Broadsheet.Social.Posts;
+
+/// <summary>The things that an editor can do to a post, as pure functions.</summary>
+internal static class PostOrders
+{
+    public static List<SocialAction> ListActions(SocialPost post, bool isPublic, bool hasToken)
+    {
+        if (!hasToken)
+            return post.MayExist || post.IsWanted ? [SocialAction.ConfirmAbsent] : [];
+        List<SocialAction> actions = post.State switch
+        {
+            SocialState.None or SocialState.Removed => [SocialAction.Send],
+            SocialState.Failed when !post.MayExist => [SocialAction.Send, SocialAction.Delete],
+            SocialState.Outdated => [SocialAction.Replace, SocialAction.Delete],
+            SocialState.Unknown => [SocialAction.Link, SocialAction.Send, SocialAction.ConfirmAbsent],
+            SocialState.NeedsPerson => [SocialAction.ConfirmAbsent],
+            SocialState.Removing => [],
+            _ => [SocialAction.Delete],
+        };
+        if (!isPublic)
+            actions.Remove(SocialAction.Send);
+        return actions;
+    }
+
+    public static SocialPost Apply(SocialPost post, SocialAction action, RemotePost? linked, DateTimeOffset now)
+    {
+        post = post with { Error = null, Failures = 0 };
+        return action switch
+        {
+            SocialAction.Send => PostRules.Forget(post, null, now) with
+            {
+                IsChosen = true,
+                IsEnded = false,
+                Ordered = now,
+                Queued = now,
+            },
+            SocialAction.Replace => post with { IsReplacing = true },
+            SocialAction.Link => PostRules.Adopt(post, linked!, null),
+            SocialAction.ConfirmAbsent => PostRules.Forget(PostRules.End(post) with { Remotes = [] }, null, now),
+            _ => post.MayExist ? PostRules.End(post) : post with { IsChosen = false, Queued = null },
+        };
+    }
+
+    /// <summary>Whether a choice asks for something that only an action can do.</summary>
+    public static bool IsTooLate(SocialPost post, SocialChoice choice) =>
+        (post.MayExist || post.IsEnded) && choice.IsChosen == !post.IsWanted;
+
+    public static SocialPost Choose(SocialPost post, SocialChoice choice, ArticleState? story, DateTimeOffset now)
+    {
+        var version = story?.Article.Version ?? 0;
+        if (choice.Text is not null)
+            post = post with
+            {
+                Text = string.IsNullOrWhiteSpace(choice.Text) ? null : CleanText(choice.Text),
+                TextVersion = version,
+            };
+        // A program that sends an article again after a restore repeats its choice, which asks for no second post.
+        if (choice.IsChosen == true && !post.IsWanted && story is { WasPublic: true })
+            post = post with { Ordered = now, Queued = null };
+        return post with { IsChosen = choice.IsChosen ?? post.IsChosen };
+    }
+
+    public static string CleanText(string text) => text.ReplaceLineEndings("\n").Trim();
+}

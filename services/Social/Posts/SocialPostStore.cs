@@ -1,0 +1,67 @@
+using Broadsheet.Stores.Documents;
+
+namespace Broadsheet.Social.Posts;
+
+/// <summary>Reads and changes the records of posts.</summary>
+internal sealed class SocialPostStore(DocumentCollection<SocialPost> records, TimeProvider time)
+{
+    private const int MaxListed = 20;
+
+    public DocumentCollection<SocialPost> Records => records;
+
+    public Task<IReadOnlyList<SocialPost>> ListAsync(IEnumerable<string> articleIds, CancellationToken cancellation) =>
+        records.ListAsync(new(SocialPost.ByArticle.In(articleIds)), cancellation);
+
+    public Task<IReadOnlyList<SocialPost>> ListReferringAsync(string pictureOrUrl, CancellationToken cancellation) =>
+        records.ListAsync(new(SocialPost.References.Has(pictureOrUrl)), cancellation);
+
+    public Task<IReadOnlyList<SocialPost>> ListTroubledAsync(string accountId, CancellationToken cancellation)
+    {
+        var isTroubled = SocialPost.ByState.In([SocialState.Failed, SocialState.Unknown, SocialState.NeedsPerson]);
+        return records.ListAsync(
+            new(isTroubled, SocialPost.ByAccount.Is(accountId)) { Limit = MaxListed },
+            cancellation
+        );
+    }
+
+    public static DocumentQuery<SocialPost> SelectDue(string accountId, DateTimeOffset end) =>
+        new(
+            SocialPost.ByDue.AtLeast(DateTimeOffset.UnixEpoch),
+            SocialPost.ByDue.AtMost(end),
+            SocialPost.ByAccount.Is(accountId)
+        )
+        {
+            OrderBy = SocialPost.ByDue,
+        };
+
+    /// <summary>
+    /// A change by the sender. It cannot be cancelled, because it may record what a network has done.
+    /// </summary>
+    public async Task<SocialPost> ChangeAsync(SocialPost post, Func<SocialPost, SocialPost> change) =>
+        (await records.UpsertAsync(post.Id, known => WithState(change(known ?? post)), default))!;
+
+    /// <summary>
+    /// Adds or changes a record, and has the sender look at it. A change that returns null does nothing.
+    /// </summary>
+    /// <returns>Whether the change was made.</returns>
+    public async Task<bool> WakeAsync(SocialPost post, Func<SocialPost, SocialPost?> change, bool isRemoval = false)
+    {
+        SocialPost? changed = null;
+        await records.UpsertAsync(post.Id, Wake, default);
+        return changed is not null;
+
+        SocialPost? Wake(SocialPost? known)
+        {
+            changed = change(known ?? post);
+            if (changed is null)
+                return known;
+            var priority = changed.MayExist ? PostPriority.Correction : PostPriority.News;
+            var isPendingRemoval = changed is { MayExist: true, Due: not null, Priority: PostPriority.Removal };
+            if (isRemoval || isPendingRemoval || changed.IsEnded)
+                priority = PostPriority.Removal;
+            return WithState(changed with { Due = time.Now(), Priority = priority, Revision = changed.Revision + 1 });
+        }
+    }
+
+    private static SocialPost WithState(SocialPost post) => post with { State = PostRules.GetState(post) };
+}
