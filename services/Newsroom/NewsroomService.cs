@@ -29,6 +29,7 @@ using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
 using Broadsheet.Newsroom.Redirects;
 using Broadsheet.Newsroom.Settings;
+using Broadsheet.Newsroom.Social;
 using Broadsheet.Newsroom.Sponsors;
 using Broadsheet.Newsroom.StaticPages;
 using Broadsheet.Newsroom.Terms;
@@ -71,6 +72,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddPeople();
         builder.AddStaffMail();
         builder.Services.AddConnectionForms();
+        builder.Services.AddScoped<SocialAccountForms>().AddScoped<SocialPostForms>();
         builder.Services.AddHostedService<StartBanner>();
         builder.Services.AddDocuments(Name, AuditEntry.Schema);
         builder.Services.AddScoped<AuditLog>();
@@ -126,6 +128,8 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         RedirectPages.Map(pages);
         StaticPageForms.Map(pages);
         SponsorForms.Map(pages);
+        SocialAccountForms.Map(pages);
+        SocialPostForms.Map(pages);
         LegalForms.Map(pages);
         pages.MapTerms();
         pages.MapImports();

@@ -123,6 +123,7 @@ internal static class NewsroomMap
         new(NavigationPlace.Staff, "audit", "/newsroom/audit", Permissions.Administer),
         new(NavigationPlace.Connections, "sources", "/newsroom/sources", Permissions.Administer),
         new(NavigationPlace.Connections, "keys", "/newsroom/keys", Permissions.Administer),
+        new(NavigationPlace.Connections, "social", "/newsroom/social", Permissions.Administer),
         new(NavigationPlace.Connections, "webhooks", "/newsroom/webhooks", Permissions.Administer),
         new(NavigationPlace.Connections, "mirrors", "/newsroom/mirrors", Permissions.Administer),
         new(NavigationPlace.Data, "imports", "/newsroom/imports", Permissions.Administer),

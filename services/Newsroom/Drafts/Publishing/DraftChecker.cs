@@ -75,8 +75,12 @@ internal sealed class DraftChecker(
             return check with { Checklist = [new(text["check.binned"], null, true)] };
         if (!check.IsChanged)
             return check with { Checklist = [] };
+        if (check.Current is null)
+            result["guid"] = GetGuid(draft);
         return check.Checklist.Any(item => item.IsRequired) ? check : await AddDryRunAsync(check, result);
     }
+
+    public static string GetGuid(Draft draft) => $"newsroom-{draft.Id}";
 
     /// <summary>The check that is shown before publishing, which also looks for a new section.</summary>
     public async Task<Result<PublishCheck>> DescribeAsync(Draft draft)
@@ -151,6 +155,7 @@ internal sealed class DraftChecker(
             ? check with
             {
                 Checklist = [.. siteChecklist.CheckLanguage(dryRun.Value.Article.Language), .. check.Checklist],
+                Preview = dryRun.Value.Article,
                 Difference = dryRun.Value.Difference,
                 Changes = dryRun.Value.Changes,
             }

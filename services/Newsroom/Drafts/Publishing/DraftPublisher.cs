@@ -46,7 +46,7 @@ internal sealed class DraftPublisher(
         if (checkedDraft.Value is not { } check)
             return checkedDraft.Problem!;
         if (draft.IsPage)
-            return order is { Time: null, FirstPublished: null, Note: null, Newsletter: null }
+            return order is { Time: null, FirstPublished: null, Note: null, Newsletter: null, Social: null or [] }
                 ? await pages.PublishAsync(draft, check, order)
                 : new Problem(text["publish.error.page"]);
         // The draft's text includes that of its scheduled change, which must not come out early by accident.
@@ -63,7 +63,12 @@ internal sealed class DraftPublisher(
                 return new Problem(text["publish.error.dated"]);
             check.Patch["firstPublished"] = date;
         }
+        var poster = new PublishPoster(api, text, check, order.Social ?? []);
+        if (await poster.PrepareAsync(time) is { } unpostable)
+            return unpostable;
         var sent = await SendAsync(draft, check, order, time);
+        if (sent.Ok)
+            sent = sent.Value with { Notice = ChangeReport.JoinNotices(sent.Value.Notice, await poster.FinishAsync()) };
         var recorded = sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
         if (order.Newsletter is not { } newsletter || recorded.Value is not { } report)
             return recorded;
@@ -105,7 +110,7 @@ internal sealed class DraftPublisher(
         }
         if (current is null)
         {
-            (fields["guid"], fields["embargo"]) = ($"newsroom-{draft.Id}", time);
+            (fields["guid"], fields["embargo"]) = (DraftChecker.GetGuid(draft), time);
             return await api.Articles.CreateAsync(fields);
         }
         if (check.ReviewTag is { } tag)

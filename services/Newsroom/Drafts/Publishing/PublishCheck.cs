@@ -25,6 +25,12 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>Whether it can get a date in the past. A waiting article is dated when it comes out.</summary>
     internal bool MayBeDated => Current is null || (Current.State == ArticleStates.Published && ReviewTag is null);
 
+    /// <summary>The article as the dry run has made it; null if there was none.</summary>
+    internal Article? Preview { get; init; }
+
+    /// <summary>The id that the article has or will have, unless the checklist stops it.</summary>
+    internal string ArticleId => Current?.Id ?? Preview!.Id;
+
     /// <summary>The fields to send.</summary>
     internal JsonObject Patch { get; init; } = [];
 

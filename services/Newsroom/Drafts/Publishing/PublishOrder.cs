@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Broadsheet.Site.Social;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
@@ -30,4 +31,7 @@ public sealed record PublishOrder
 
     /// <summary>A note for readers, as for <c>POST /api/articles/{id}/notes</c>.</summary>
     public JsonObject? Note { get; init; }
+
+    /// <summary>The accounts and texts of its social posts. Accounts that it leaves out follow their mode.</summary>
+    public IReadOnlyList<SocialChoice>? Social { get; init; }
 }

@@ -47,6 +47,8 @@ public sealed class IngestionClient(
 
     public SponsorsClient Sponsors => new(this);
 
+    public SocialClient Social => new(this);
+
     public ImportsClient Imports => new(this);
 
     public UploadsClient Uploads => new(this);

@@ -5,6 +5,7 @@ import { focusTarget, isPending, waitForPending } from '../text';
 import type { Panel } from './panel';
 import { type PublishReport, showReceipts } from './receipts';
 import { attempt, describe, notify, type Session } from './session';
+import { readSocialChoices, restoreSocialChoices } from './social';
 
 const checkTimeoutMs = 30_000;
 
@@ -86,7 +87,10 @@ export class PublishDialog {
       // The person has not seen what the server has now.
       const isOutdated = error instanceof RequestError && [409, 412, 422].includes(error.status);
       const shown = isOutdated ? await this.load().catch(() => form) : form;
-      if (shown !== form) restoreChoices(shown, values);
+      if (shown !== form) {
+        restoreChoices(shown, values);
+        restoreSocialChoices(shown, readSocialChoices(form));
+      }
       Object.assign(find('[role=alert]', shown), { hidden: false, textContent: describe(error) });
     } finally {
       form.ariaBusy = null;
@@ -131,6 +135,7 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     liftsEmbargo: !isLater && time.defaultValue !== '',
     overwrites: values.has('overwrites'),
     newsletter: values.get('newsletter') === '' ? null : values.get('newsletter'),
+    social: readSocialChoices(form),
     note: text ? { kind: values.get('noteKind'), text, showChanges: values.has('showChanges') } : null,
   };
 }
