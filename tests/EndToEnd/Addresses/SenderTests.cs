@@ -5,6 +5,7 @@ using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Social;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
@@ -33,6 +34,7 @@ public sealed class SenderTests
         site.Settings["Backup__Target"] = backups.FullName;
         site.Settings["Backup__Schedule"] = "*/10 * * * *";
         await StartAsync(site, world);
+        await using var social = await TestAccount.StartAsync(site, "Mastodon", "Breaking");
         using var letter = await TestNewsletter.CreateAsync(site);
         using var member = await TestMember.CreateAsync(site, site.Relay);
         await member.Browser.SendFormAsync("/_account/push", [.. device.ListFields(), ("breaking", "true")]);
@@ -47,6 +49,7 @@ public sealed class SenderTests
             ["hubs"] = () => world.Count("hub"),
             ["mail"] = () => site.Relay.Messages.Count,
             ["push"] = () => device.Requests.Count,
+            ["social"] = () => social.Network.Posts.Count,
             ["stripe"] = () => site.Stripe.Writes,
             ["webhooks"] = () => world.Count("partner") + world.Count("ping"),
         };
