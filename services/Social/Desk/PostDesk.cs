@@ -61,6 +61,7 @@ internal sealed class PostDesk(
         if (first is not null || isDryRun)
             return first;
         var limit = target.Story is null ? target.Limit : null;
+        var version = target.Story?.Article.Version ?? 0;
         foreach (var choice in choices)
         {
             if (!await posts.WakeAsync(SocialPost.Create(target.Id, choice.Account), Choose))
@@ -69,7 +70,7 @@ internal sealed class PostDesk(
             SocialPost? Choose(SocialPost post) =>
                 PostOrders.IsTooLate(post, choice)
                     ? null
-                    : PostOrders.Choose(post with { Limit = limit }, choice, target.Story, time.Now());
+                    : PostOrders.Choose(post with { Limit = limit }, choice, version);
         }
         return null;
     }

@@ -47,18 +47,16 @@ internal static class PostOrders
     public static bool IsTooLate(SocialPost post, SocialChoice choice) =>
         (post.MayExist || post.IsEnded) && choice.IsChosen == !post.IsWanted;
 
-    public static SocialPost Choose(SocialPost post, SocialChoice choice, ArticleState? story, DateTimeOffset now)
+    public static SocialPost Choose(SocialPost post, SocialChoice choice, int version)
     {
-        var version = story?.Article.Version ?? 0;
         if (choice.Text is not null)
             post = post with
             {
                 Text = string.IsNullOrWhiteSpace(choice.Text) ? null : CleanText(choice.Text),
                 TextVersion = version,
             };
-        // A program that sends an article again after a restore repeats its choice, which asks for no second post.
-        if (choice.IsChosen == true && !post.IsWanted && story is { WasPublic: true })
-            post = post with { Ordered = now, Queued = null };
+        if (!post.IsWanted)
+            post = post with { Queued = null };
         return post with { IsChosen = choice.IsChosen ?? post.IsChosen };
     }
 

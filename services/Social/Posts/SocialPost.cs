@@ -43,7 +43,10 @@ internal sealed record SocialPost(string Id, string ArticleId, string AccountId)
     /// </summary>
     public string? Limit { get; init; }
 
-    /// <summary>The time at which an editor asked for the post, or the article became breaking news.</summary>
+    /// <summary>
+    /// The time of the action Send, or at which the article became breaking news. A choice does not count, because a
+    /// program repeats it when it sends an article again after a restore.
+    /// </summary>
     public DateTimeOffset? Ordered { get; init; }
 
     /// <summary>The time since which the post could be sent.</summary>

@@ -13,6 +13,7 @@ internal sealed class SocialModel(SocialRig rig)
     private readonly Dictionary<int, Article> originals = [];
     private readonly HashSet<string> everPublic = [];
     private readonly HashSet<string> everKilled = [];
+    private readonly HashSet<string> everOnBluesky = [];
     private Func<Task>? restore;
     private bool wasRestored;
     private int words;
@@ -64,7 +65,7 @@ internal sealed class SocialModel(SocialRig rig)
         var fresh = rig.CreateArticle(step.Story);
         var state = World.Stories.GetValueOrDefault(fresh.Id)?.State;
         var network = World.Networks[step.Choice % 3];
-        var word = $"word{++words}x";
+        var word = $"word{++words:D3}";
         switch (step.Act)
         {
             case Act.Publish or Act.Schedule when state is null:
@@ -115,6 +116,10 @@ internal sealed class SocialModel(SocialRig rig)
             case Act.Restore when restore is not null:
                 wasRestored = true;
                 await restore();
+                World.Networks[2].FinishLateRequests();
+                // A replacement that a restore interrupts looks like a deletion by hand, which is not undone.
+                foreach (var id in everOnBluesky.Where(id => World.Networks[2].List(id).All(post => post.IsReply)))
+                    everKilled.Add(id);
                 break;
             case Act.Settle:
                 await SettleAsync();
@@ -167,6 +172,7 @@ internal sealed class SocialModel(SocialRig rig)
     private async Task CheckAsync()
     {
         everPublic.UnionWith(World.Stories.Where(story => story.Value.State.WasPublic).Select(story => story.Key));
+        everOnBluesky.UnionWith(everPublic.Where(id => World.Networks[2].List(id).Count > 0));
         foreach (var network in World.Networks)
         {
             Assert.DoesNotContain(network.Requests, request =>
@@ -209,8 +215,9 @@ internal sealed class SocialModel(SocialRig rig)
             else if (!everKilled.Contains(id))
             {
                 Assert.True(posts.Count > 0, $"{network.Name} lacks {id}.");
+                // A post keeps a later correction that a restore has taken from the article.
                 if (story.Article.Notes is [.., var note])
-                    Assert.Contains(note.Text, posts[^1].Text);
+                    Assert.InRange(posts[^1].Text, "Correction: " + note.Text, "Correction: x", StringComparer.Ordinal);
                 if (!wasRestored && (await rig.ReadAsync(id, network)).State != SocialState.Outdated)
                     Assert.Contains(story.Article.Headline, posts[0].Text);
             }
