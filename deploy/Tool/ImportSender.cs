@@ -128,7 +128,7 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
             content.WriteByte((byte)'\n');
         }
         var (status, text) = await PostAsync(
-            "/api/articles",
+            "/api/articles?import=true",
             ArticleFile.LinesMediaType,
             content.ToArray(),
             cancellation
@@ -159,7 +159,7 @@ internal sealed class ImportSender(HttpClient client, TimeProvider time, Action<
     private async Task<string?> SendDocumentAsync(string file, byte[] content, CancellationToken cancellation)
     {
         var mediaType = ArticleFile.GetMediaType(file) ?? "application/octet-stream";
-        var (status, text) = await PostAsync("/api/documents", mediaType, content, cancellation);
+        var (status, text) = await PostAsync("/api/documents?import=true", mediaType, content, cancellation);
         if (status != HttpStatusCode.Accepted)
             return GetDetail(status, text);
         var response = JsonNode.Parse(text)!;

@@ -28,4 +28,9 @@ public sealed record ArticleTimeline(string Id, string State, int Version)
 
     /// <summary>Ids of the latest scheduled changes that were made.</summary>
     public IReadOnlyList<string> AppliedPlans { get; init; } = [];
+
+    /// <summary>
+    /// True if <c>broadsheet import</c> has brought it from a file, which posts to no social account.
+    /// </summary>
+    public bool? IsFileImport { get; init; }
 }

@@ -32,4 +32,7 @@ public sealed record CopyOrigin : ExtensibleRecord
 
     /// <summary>The desk's edit, if the copy was changed in review.</summary>
     public ReviewEdit? Edit { get; init; }
+
+    /// <summary>See <see cref="ArticleTimeline.IsFileImport"/>.</summary>
+    public bool? IsFileImport { get; init; }
 }

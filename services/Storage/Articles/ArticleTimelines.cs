@@ -17,6 +17,7 @@ internal static class ArticleTimelines
             Released = isReleased ? now : current?.Released,
             BreakingSince = isMarked ? now : current?.BreakingSince,
             StoppedVersion = isStopped ? next.Article.Version : current?.StoppedVersion,
+            IsFileImport = (current ?? next).IsFileImport,
             AppliedPlans = next.AppliedPlans ?? current?.AppliedPlans,
         };
     }
@@ -32,6 +33,7 @@ internal static class ArticleTimelines
         new(stored.Id, DeskRoutes.GetStateName(stored, now), stored.Article.Version)
         {
             Embargo = stored.Article.Embargo,
+            IsFileImport = stored.IsFileImport,
             Released = stored.Released,
             BreakingSince = stored.BreakingSince,
             StoppedVersion = stored.StoppedVersion ?? 0,

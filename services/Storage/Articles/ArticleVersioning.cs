@@ -49,6 +49,8 @@ internal static class ArticleVersioning
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
         next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
+        if (current is null && command is ArticleCommand.Receive { Copy.Origin.IsFileImport: true })
+            next = next with { IsFileImport = true };
         return NewerFields.Keep(current, ArticleTimelines.Record(current, next, now));
     }
 

@@ -79,6 +79,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>See <see cref="ArticleTimeline.Released"/>.</summary>
     public DateTimeOffset? Released { get; init; }
 
+    /// <summary>See <see cref="ArticleTimeline.IsFileImport"/>.</summary>
+    public bool? IsFileImport { get; init; }
+
     /// <summary>See <see cref="ArticleTimeline.BreakingSince"/>.</summary>
     public DateTimeOffset? BreakingSince { get; init; }
 

@@ -39,4 +39,13 @@ internal sealed record PendingArticle(
     /// <summary>The article with the section limit of its sender's key, which Storage enforces.</summary>
     public PendingArticle LimitTo(string? sections) =>
         sections is null ? this : this with { Origin = (Origin ?? new()) with { Sections = sections } };
+
+    /// <summary>Notes that its request has <c>?import=true</c>.</summary>
+    public PendingArticle MarkImport(HttpRequest request) =>
+        request.Query["import"] == "true"
+            ? this with
+            {
+                Origin = (Origin ?? new()) with { IsFileImport = true },
+            }
+            : this;
 }

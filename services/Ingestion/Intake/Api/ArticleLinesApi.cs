@@ -104,7 +104,7 @@ internal static class ArticleLinesApi
                 if (article.Ok)
                     await batch.AddAsync(
                         number,
-                        article.Value.LimitTo(RequestActor.GetSections(request)),
+                        article.Value.LimitTo(RequestActor.GetSections(request)).MarkImport(request),
                         ArticleStatement.FindIgnored(parsed.Value!),
                         cancellation
                     );

@@ -37,7 +37,7 @@ internal static class ArticleStatement
         var receipts = await services.GetRequiredService<IAcceptanceStore>().FindAsync(article.Id, cancellation);
         if (receipts is not null && EntityVersion.CheckAbsent(request) is { } exists)
             return exists.ToHttpResult();
-        pending = pending.LimitTo(RequestActor.GetSections(request));
+        pending = pending.LimitTo(RequestActor.GetSections(request)).MarkImport(request);
         var previewer = services.GetRequiredService<ArticlePreviewer>();
         var report = (await previewer.PreviewAsync([pending], receipts is null ? [] : [article.Id], cancellation))[0];
         if (report.Refusal is not null)

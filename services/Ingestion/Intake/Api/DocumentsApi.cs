@@ -112,7 +112,10 @@ internal static class DocumentsApi
             pending = await SectionFilter.CheckDocumentAsync(request, pending.Value);
         if (!pending.Ok)
             return pending.Problem.ToHttpResult();
-        var reviews = await intake.AcceptAsync(PendingDocument.ApplyOrders(pending.Value.Articles), cancellation);
+        var articles = PendingDocument
+            .ApplyOrders(pending.Value.Articles)
+            .Select(article => article.MarkImport(request));
+        var reviews = await intake.AcceptAsync([.. articles], cancellation);
         var notices = await deliveries.CheckAsync([pending.Value], reviews, cancellation);
         var accepted = pending
             .Value.Articles.Select(article =>
