@@ -69,7 +69,9 @@ public sealed class SocialModule() : SiteModule(ModuleManifest.Find("social"))
     internal static Task RestoreAsync(IServiceProvider services, SocialAccount account, CancellationToken cancellation)
     {
         var now = services.GetRequiredService<TimeProvider>().Now();
-        return services.GetRequiredService<AccountDirectory>().Records.SetAsync(account.OpenGap(now), cancellation);
+        return services
+            .GetRequiredService<AccountDirectory>()
+            .Records.SetAsync(account.OpenGap(now) with { Restored = now }, cancellation);
     }
 
     private static void AddNetwork(WebApplicationBuilder builder, SocialNetwork network)

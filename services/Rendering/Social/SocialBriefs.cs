@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
@@ -25,13 +26,18 @@ internal static class SocialBriefs
 
         var article = Paywall.Split(whole);
         var picture = article.SharePicture ?? PictureView.FindFirst(article);
-        var note = article.Notes.LastOrDefault(one => one.Kind == ArticleNoteKind.Retraction)
-            ?? article.Notes.LastOrDefault(one => one.Kind != ArticleNoteKind.Update);
+        var notes = article
+            .Notes.Where(note => note.Kind != ArticleNoteKind.Update)
+            .Reverse()
+            .OrderByDescending(note => note.Kind == ArticleNoteKind.Retraction);
+        var restricted = article.Restricted?.Pictures.Select(one => one.MediaId) ?? [];
+        var free = article.Pictures.Append(picture).Select(one => one?.MediaId);
         return new(article.Headline, article.Language, icon)
         {
             Standfirst = article.Standfirst,
             SponsorLabel = SponsorLabel.Find(article, strings),
-            Note = note is null ? null : $"{NotesView.GetName(note.Kind, strings)}: {note.Text}",
+            Notes = [.. notes.Select(note => $"{NotesView.GetName(note.Kind, strings)}: {note.Text}")],
+            RestrictedPictureIds = [.. restricted.Except(free).OfType<string>()],
             PictureId = picture?.MediaId,
             PicturePath = PictureView.FindAddress(picture, Rendition.WidestForPrograms, AspectRatio.Wide),
             PictureAlt = string.IsNullOrEmpty(picture?.Alt) ? picture?.Caption : picture.Alt,
@@ -42,12 +48,17 @@ internal static class SocialBriefs
         Article article,
         IReadModel model,
         PictureRules pictures,
+        MirrorAddresses mirrors,
         IOptions<SiteOptions> site,
         CancellationToken cancellation
     )
     {
         var shown = await model.FindAsync([article.Id], cancellation);
         var brief = Create(pictures.Apply(article), site.Value);
-        return brief with { HasPage = shown.Any(one => one.Status == ArticleStatus.Published) };
+        return brief with
+        {
+            Mirrors = mirrors.Addresses,
+            HasPage = shown.Any(one => one.Status == ArticleStatus.Published),
+        };
     }
 }

@@ -55,6 +55,9 @@ internal sealed record SocialAccount(string Id, SocialNetwork Network, RemotePro
     /// <summary>Whether those posts are still to be looked for.</summary>
     public bool HasOpenGap { get; init; }
 
+    /// <summary>The time of the last restore from a backup.</summary>
+    public DateTimeOffset? Restored { get; init; }
+
     /// <summary>Only removals are tried before this time.</summary>
     public DateTimeOffset PausedUntil { get; init; }
 
@@ -64,6 +67,9 @@ internal sealed record SocialAccount(string Id, SocialNetwork Network, RemotePro
     public string? Holder { get; init; }
 
     public DateTimeOffset LeaseEnd { get; init; }
+
+    /// <summary>The time up to which it may have posts that nobody has looked for.</summary>
+    internal DateTimeOffset? UnknownUntil => HasOpenGap || Network == SocialNetwork.Telegram ? Restored : null;
 
     public static string Hash(params string?[] parts) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', parts))))[..16];
@@ -92,10 +98,13 @@ internal sealed record SocialAccount(string Id, SocialNetwork Network, RemotePro
     public static bool HasEdition(string language, SiteOptions site) =>
         site.EditionFor(language) is not null || language.Split('-')[0] == site.Language.Split('-')[0];
 
-    public string GetLink(string articleId, SiteOptions site) =>
-        site.MirrorsByHost().TryGetValue(Mirror ?? "", out var mirror)
-            ? new Uri(mirror, LinkPath + articleId).AbsoluteUri
-            : site.AddressOf(LinkPath + articleId);
+    /// <summary>The article's URL on the account's mirror, unless the brief says that it does not work.</summary>
+    public string GetLink(string articleId, SiteOptions site, SocialBrief? brief = null)
+    {
+        var mirror = site.MirrorsByHost().GetValueOrDefault(Mirror ?? "")?.GetLeftPart(UriPartial.Authority);
+        var path = LinkPath + articleId;
+        return mirror is null || brief?.Mirrors.Contains(mirror) == false ? site.AddressOf(path) : mirror + path;
+    }
 
     public PostText CreateWriter() => new(Network, Profile.MaxLength);
 }

@@ -34,8 +34,17 @@ internal sealed class AccountDesk(
         var known = connected.Find(account => account.Id == id);
         if (id is not null && known is null)
             return NotFound;
+        var hasOnlyToken = order is { Mode: null, Language: null, Sections: null, Mirror: null };
         if (AccountInput.Check(order, known, site.Value) is { } problem)
             return problem;
+        if (known is not null && hasOnlyToken)
+            order = order with
+            {
+                Mode = known.Mode,
+                Language = known.Language,
+                Sections = known.Sections?.Split(' '),
+                Mirror = known.Mirror,
+            };
         if (known is not null && string.IsNullOrWhiteSpace(order.Token))
             return await DescribeAsync(await StoreAsync(known, order, isConnecting: false), cancellation);
 
@@ -143,10 +152,12 @@ internal sealed class AccountDesk(
                 Profile = account.Profile,
                 Error = account.Error,
                 PausedUntil = account.PausedUntil,
-                Mode = order.Mode,
+                Mode = order.Mode ?? PostingMode.Chosen,
                 Language = order.Language,
                 Sections = sections,
                 Mirror = order.Mirror,
+                // Articles that are sent again after a restore may have been posted before it.
+                GapEnd = known.HasOpenGap ? time.Now() : known.GapEnd,
                 Since = takesOthers ? time.Now() : known.Since,
             };
         }

@@ -12,7 +12,7 @@ internal static class AccountInput
 
     public static Problem? Check(SocialAccountOrder order, SocialAccount? known, SiteOptions site)
     {
-        if (!Enum.IsDefined(order.Mode))
+        if (order.Mode is { } mode && !Enum.IsDefined(mode))
             return new("mode: give Chosen, Breaking or All.");
         if (order.Language is not null && !SocialAccount.HasEdition(order.Language, site))
             return new("language: give that of an edition, or none for all editions.");

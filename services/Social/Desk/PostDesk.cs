@@ -22,6 +22,10 @@ internal sealed class PostDesk(
 )
 {
     private const int MaxTextLength = 20_000;
+    private static readonly Problem NotNow = new(
+        "The post's state does not allow this now. Look at it again.",
+        StatusCodes.Status409Conflict
+    );
     private static readonly Problem NoAccount = new("account: give the id of a connected social account.");
 
     /// <summary>An article may be unknown, because a choice is stored before the article that it is for.</summary>
@@ -84,10 +88,8 @@ internal sealed class PostDesk(
         if (action is SocialAction.Send or SocialAction.Link && !target.Reaches(account, site.Value))
             return SectionLimit.DescribeRefusal(target.Limit!);
         var linked = TelegramClient.ParseLink(order.Url, account.Profile);
-        if (action == SocialAction.Link && linked is null)
-            return new($"url: give the post's link, such as {account.Profile.Url}/123.");
-        if (action == SocialAction.Link && await posts.ListReferringAsync(linked!.Url, default) is [_, ..])
-            return new("url: this post belongs to an article already.", StatusCodes.Status409Conflict);
+        if (action == SocialAction.Link && await CheckLinkAsync(target, account, linked) is { } wrongLink)
+            return wrongLink;
 
         var hasToken = accounts.FindClient(account) is not null;
         var isDone = await posts.WakeAsync(target.GetPost(account), post =>
@@ -95,9 +97,31 @@ internal sealed class PostDesk(
                 ? PostOrders.Apply(post, action, linked, time.Now())
                 : null
         );
-        return isDone
-            ? null
-            : new("The post's state does not allow this now. Look at it again.", StatusCodes.Status409Conflict);
+        return isDone ? null : NotNow;
+    }
+
+    // A mistyped link would have another message overwritten, and the real post reported as removed.
+    private async Task<Problem?> CheckLinkAsync(PostTarget target, SocialAccount account, RemotePost? linked)
+    {
+        if (
+            target.GetPost(account).State != SocialState.Unknown
+            || accounts.FindClient(account) is not TelegramClient telegram
+        )
+            return NotNow;
+        if (linked is null)
+            return new($"url: give the post's link, such as {account.Profile.Url}/123.");
+        try
+        {
+            var isOwn = (await telegram.ReadTextAsync(linked)).Contains(
+                SocialAccount.LinkPath + target.Id,
+                StringComparison.Ordinal
+            );
+            return isOwn ? null : new("url: that post does not link to this article.");
+        }
+        catch (NetworkException failure)
+        {
+            return new($"url: the post could not be checked. {failure.Message}");
+        }
     }
 
     private Problem? Check(PostTarget target, SocialChoice? choice)

@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
@@ -11,6 +12,7 @@ namespace Broadsheet.Social.Desk;
 internal sealed class PostReporter(
     AccountDirectory accounts,
     SocialPostStore posts,
+    StorageClient storage,
     RenderingServiceClient rendering,
     IOptions<SiteOptions> site
 )
@@ -41,9 +43,9 @@ internal sealed class PostReporter(
     /// <summary>The posts of a killed article, or those that still show a killed picture.</summary>
     public async Task<IReadOnlyList<OutsideCopy>> ListCopiesAsync(string id, CancellationToken cancellation)
     {
-        var copies = new List<OutsideCopy>();
+        var copies = await DoubtAsync(id, cancellation);
         var known = Rendition.IsMediumId(id)
-            ? await posts.ListReferringAsync(id, cancellation)
+            ? await posts.ListShowingAsync(id, cancellation)
             : await posts.ListAsync([id], cancellation);
         foreach (var post in known)
         {
@@ -64,6 +66,30 @@ internal sealed class PostReporter(
                 copies.Add(new(name, post.Url!, post.Removed, false));
         }
         return copies;
+    }
+
+    // Any article may have been posted between a backup and its restore.
+    // Returns the accounts that cannot be judged now.
+    private async Task<List<OutsideCopy>> DoubtAsync(string id, CancellationToken cancellation)
+    {
+        var restored = (await accounts.ListAsync(null, cancellation)).FindAll(account =>
+            account.UnknownUntil is not null
+        );
+        if (restored.Count == 0 || !SocialPost.IsArticleId(id))
+            return [];
+        var story = await storage.FindStateAsync(id, cancellation);
+        if (story.Problem is { Status: not StatusCodes.Status404NotFound })
+            return restored.ConvertAll(account => new OutsideCopy(
+                account.Profile.Name,
+                account.Profile.Url,
+                null,
+                false
+            ));
+        foreach (var account in story.Ok ? restored : [])
+            await posts.WakeAsync(SocialPost.Create(id, account.Id), post =>
+                PostRules.Doubt(post, story.Value!, account)
+            );
+        return [];
     }
 
     private static string GetUrl(SocialPost post, SocialAccount account) =>
@@ -88,7 +114,7 @@ internal sealed class PostReporter(
                 && notes.Any(note => note.Kind != ArticleNoteKind.Update && note.Version > post.TextVersion),
             Preview = brief is null
                 ? null
-                : account.CreateWriter().Compose(brief, post.Text, account.GetLink(target.Id, site.Value)),
+                : account.CreateWriter().Compose(brief, post.Text, account.GetLink(target.Id, site.Value, brief)),
             Url = post.MayExist ? GetUrl(post, account) : null,
             Error = hasToken ? post.Error : AccountDirectory.NoToken,
             Actions = PostOrders.ListActions(post, target.IsPublic, hasToken),

@@ -44,15 +44,15 @@ internal sealed class MastodonClient(NetworkLogin login, NetworkTransport transp
         return
         [
             .. page.GetItems()
-                .Select(status => new FoundPost(Read(status), status.GetTime("created_at"), ReadLastLink(status))),
+                .Select(status => new FoundPost(Read(status), status.GetTime("created_at"), ReadLinks(status))),
         ];
     }
 
     private static RemotePost Read(JsonElement status) => new(status.GetText("id"), status.GetUrl("url"));
 
     // Mastodon leaves a URL as text if it does not know its top-level domain.
-    private static string ReadLastLink(JsonElement status) =>
-        status.FindText("content")?.Split('"', '<', '>').LastOrDefault(PostText.IsLink) ?? "";
+    private static string[] ReadLinks(JsonElement status) =>
+        [.. status.FindText("content")?.Split('"', '<', '>', ' ', '\n').Where(PostText.IsLink) ?? []];
 
     private async Task<RemotePost> WriteAsync(
         RemotePost? known,

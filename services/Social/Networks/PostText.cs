@@ -21,7 +21,7 @@ internal sealed class PostText(SocialNetwork network, int maxLength)
         string?[] parts =
         [
             brief.SponsorLabel,
-            brief.Note,
+            string.Join('\n', brief.Notes),
             ownText ?? brief.Headline,
             ownText is null ? brief.Standfirst : null,
             link,

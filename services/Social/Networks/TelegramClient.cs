@@ -114,6 +114,20 @@ internal sealed class TelegramClient(NetworkLogin login, NetworkTransport transp
         }
     }
 
+    /// <summary>A bot can read a message only in the response to an edit, so it adds a button for a moment.</summary>
+    public async Task<string> ReadTextAsync(RemotePost remote)
+    {
+        const string Method = "editMessageReplyMarkup";
+        object[][] rows =
+        [
+            [new { text = "…", callback_data = Guid.NewGuid() }],
+        ];
+        var markup = JsonSerializer.Serialize(new { inline_keyboard = rows });
+        await CallAsync(Method, new() { ["message_id"] = remote.Id, ["reply_markup"] = markup }, null, default);
+        var message = await CallAsync(Method, new() { ["message_id"] = remote.Id }, null, default);
+        return message.FindText("text") ?? message.FindText("caption") ?? "";
+    }
+
     public override Task DeleteAsync(RemotePost remote, CancellationToken cancellation) =>
         CallAsync("deleteMessage", new() { ["message_id"] = remote.Id }, null, cancellation);
 

@@ -4,8 +4,9 @@ namespace Broadsheet.Social.Posts;
 
 /// <summary>Hashes of what a post shows, so that its record keeps no word of the article.</summary>
 /// <param name="Content">The words and the picture. A new domain is no change, so the link is left out.</param>
-/// <param name="Note">The correction; null without one.</param>
-internal sealed record PostFingerprint(string Content, string? Note) : ExtensibleRecord
+/// <param name="Text">The editor's text.</param>
+/// <param name="Notes">Each correction.</param>
+internal sealed record PostFingerprint(string Content, string Text, IReadOnlyList<string> Notes) : ExtensibleRecord
 {
     public static PostFingerprint Create(SocialBrief brief, string? text) =>
         new(
@@ -17,6 +18,10 @@ internal sealed record PostFingerprint(string Content, string? Note) : Extensibl
                 brief.PictureAlt,
                 text
             ),
-            brief.Note is null ? null : SocialAccount.Hash(brief.Note)
+            SocialAccount.Hash(text),
+            [.. brief.Notes.Select(note => SocialAccount.Hash(note))]
         );
+
+    public string JoinNewNotes(SocialBrief brief) =>
+        string.Join('\n', brief.Notes.Where(note => !Notes.Contains(SocialAccount.Hash(note))));
 }

@@ -27,8 +27,12 @@ internal static class PostRules
         post = post with { Limit = null };
         if (!post.IsWanted || story is { State: ArticleStates.Embargoed, WasPublic: false })
             return post;
-        if (!post.MayExist && MayBeLost(post, story, account))
+        // The other networks are asked what they have got during a gap.
+        if (account.Network == SocialNetwork.Telegram && WasDueBy(account.GapEnd, post, story))
             post = post with { Attempt = new(now, null) };
+        // An editor may have unticked it after the backup.
+        if (post.Url is null && WasDueBy(account.Restored, post, story))
+            return End(post) with { Error = "Not posted, because the article came out before the site was restored." };
 
         if (story.State != ArticleStates.Published)
         {
@@ -68,18 +72,23 @@ internal static class PostRules
         if (post.Root is null)
             return brief.HasPage ? PostStep.Create : PostStep.AwaitPage;
         // Mastodon's edit history is public.
-        if (hasKilledPicture)
+        if (hasKilledPicture || post.PictureIds.Intersect(brief.RestrictedPictureIds).Any())
             return network == SocialNetwork.Telegram ? PostStep.Edit : PostStep.Replace;
 
         var wanted = PostFingerprint.Create(brief, post.Text);
         var hasContent = wanted.Content == post.Shown?.Content;
-        var hasNote = wanted.Note == post.Shown?.Note;
-        if (hasContent && hasNote)
+        var shownNotes = post.Shown?.Notes ?? [];
+        var lacksNote = wanted.Notes.Except(shownNotes).Any();
+        var hasDroppedNote = shownNotes.Except(wanted.Notes).Any();
+        if (hasContent && !lacksNote && !hasDroppedNote)
             return PostStep.Rest;
         if (network != SocialNetwork.Bluesky)
             return PostStep.Edit;
         // A replacement loses the reposts, so only a correction makes one unasked.
-        if (hasNote || wanted.Note is null)
+        var isTextCorrected = wanted.Notes.Count > 0 && wanted.Text != post.Shown?.Text;
+        if (hasDroppedNote || isTextCorrected)
+            return PostStep.Replace;
+        if (!lacksNote)
             return PostStep.OfferReplacement;
         return hasContent ? PostStep.Reply : PostStep.Replace;
     }
@@ -135,6 +144,7 @@ internal static class PostRules
             post = post with { Error = null, Failures = 0 };
         return post with
         {
+            LastAbsent = now,
             Removed = post.Url is null ? null : now,
             PictureIds = [],
             IsReplacing = false,
@@ -161,13 +171,25 @@ internal static class PostRules
             _ => SocialState.Posted,
         };
 
-    // The other networks are asked what they have got during a gap.
-    private static bool MayBeLost(SocialPost post, ArticleState story, SocialAccount account)
+    /// <summary>
+    /// The record of a killed article that may have a post which a restore has lost; null if it cannot.
+    /// </summary>
+    public static SocialPost? Doubt(SocialPost post, ArticleState story, SocialAccount account)
     {
-        if (account.Network != SocialNetwork.Telegram || post.Ordered > account.GapEnd)
+        if (account.UnknownUntil is not { } end || post.MayExist || post.LastAbsent > end)
+            return null;
+        var wasOut = story is { State: ArticleStates.Killed, WasPublic: true } && story.Article.FirstPublished <= end;
+        return wasOut ? End(post) with { Attempt = new(end, null) } : null;
+    }
+
+    private static bool WasDueBy(DateTimeOffset? end, SocialPost post, ArticleState story)
+    {
+        if (post.MayExist || post.Ordered > end)
             return false;
+        if (post.FoundElsewhere <= end)
+            return true;
         if (story.Article.Embargo is { } embargo)
-            return embargo <= account.GapEnd;
-        return story.WasPublic && story.Article.FirstPublished <= account.GapEnd;
+            return embargo <= end;
+        return story.WasPublic && story.Article.FirstPublished <= end;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class SocialEraser(SocialPostStore posts) : ModuleEraser
 
     public override async Task RemovePictureAsync(string id, bool isDeleted, CancellationToken cancellation)
     {
-        foreach (var post in await posts.ListReferringAsync(id, cancellation))
+        foreach (var post in await posts.ListShowingAsync(id, cancellation))
             await posts.WakeAsync(post, known => known, isRemoval: true);
     }
 }

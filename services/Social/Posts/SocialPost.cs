@@ -14,15 +14,12 @@ internal sealed record SocialPost(string Id, string ArticleId, string AccountId)
     public static readonly DocumentField<SocialPost, PostPriority> ByPriority = new(post => post.Priority);
     public static readonly DocumentField<SocialPost, SocialState> ByState = new(post => post.State);
 
-    /// <summary>Finds records by the id of a picture or the URL of a post.</summary>
-    public static readonly ListIndex<SocialPost> References = new("references", post =>
-        post.PictureIds.Concat(post.Remotes.Select(remote => remote.Url))
-    );
+    public static readonly ListIndex<SocialPost> ByPicture = new("pictures", post => post.PictureIds);
 
     public static readonly DocumentSchema<SocialPost> Schema = new("socialPosts", [ByArticle], [ByDue], [ByState])
     {
         Holds = HeldData.Article,
-        Lists = [References],
+        Lists = [ByPicture],
         IsJournaled = true,
         Retry = new(after => new(ByDue.GreaterThan(after)), (post, now) => post with { Due = now }),
     };
@@ -82,6 +79,17 @@ internal sealed record SocialPost(string Id, string ArticleId, string AccountId)
     public bool NeedsPerson { get; init; }
 
     public DateTimeOffset? Removed { get; init; }
+
+    /// <summary>The last time at which the account was known to have no post of the article.</summary>
+    public DateTimeOffset? LastAbsent { get; init; }
+
+    /// <summary>
+    /// The time of a post that another account got during a gap. An article that is sent again may have a new date.
+    /// </summary>
+    public DateTimeOffset? FoundElsewhere { get; init; }
+
+    /// <summary>The start of the last edit that was not confirmed. It may still overwrite a later one.</summary>
+    public DateTimeOffset? PendingEdit { get; init; }
 
     /// <summary>Follows from the other fields, and is stored for queries.</summary>
     public SocialState State { get; init; }

@@ -12,8 +12,8 @@ internal sealed class SocialPostStore(DocumentCollection<SocialPost> records, Ti
     public Task<IReadOnlyList<SocialPost>> ListAsync(IEnumerable<string> articleIds, CancellationToken cancellation) =>
         records.ListAsync(new(SocialPost.ByArticle.In(articleIds)), cancellation);
 
-    public Task<IReadOnlyList<SocialPost>> ListReferringAsync(string pictureOrUrl, CancellationToken cancellation) =>
-        records.ListAsync(new(SocialPost.References.Has(pictureOrUrl)), cancellation);
+    public Task<IReadOnlyList<SocialPost>> ListShowingAsync(string pictureId, CancellationToken cancellation) =>
+        records.ListAsync(new(SocialPost.ByPicture.Has(pictureId)), cancellation);
 
     public Task<IReadOnlyList<SocialPost>> ListTroubledAsync(string accountId, CancellationToken cancellation)
     {

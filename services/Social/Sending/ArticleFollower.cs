@@ -72,7 +72,12 @@ internal sealed class ArticleFollower(
     {
         var isBreaking = account.Mode == PostingMode.Breaking;
         var start = isBreaking ? timeline.BreakingSince : timeline.Released;
-        if (timeline.Released is null || start is null || start < account.Since || start < since)
+        if (
+            timeline is { Released: null } or { IsFileImport: true }
+            || start is null
+            || start < account.Since
+            || start < since
+        )
             return false;
         // It was due while the site was down, or another copy ran.
         var date = new[] { article.Embargo, article.FirstPublished }.Max();

@@ -83,11 +83,11 @@ internal sealed partial class NetworkJob(
             );
     }
 
-    private static async Task<NetworkException?> CloseGapAsync(RecordLease<SocialAccount> lease, PostSender sender)
+    private async Task<NetworkException?> CloseGapAsync(RecordLease<SocialAccount> lease, PostSender sender)
     {
         try
         {
-            await sender.RecoverAsync();
+            await sender.RecoverAsync(await accounts.ListAsync(SocialNetwork.Telegram, lease.Token));
         }
         catch (NetworkException failure)
         {

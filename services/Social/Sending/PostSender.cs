@@ -46,14 +46,26 @@ internal sealed class PostSender(
         }
     }
 
-    /// <summary>Records the posts that the account has got during its gap.</summary>
-    public async Task RecoverAsync()
+    /// <summary>Records the posts that the account has got during its gap, and warns the Telegram channels.</summary>
+    public async Task RecoverAsync(IReadOnlyList<SocialAccount> channels)
     {
         if (account.Network == SocialNetwork.Telegram)
             return;
         foreach (var found in await client.ListAsync(account.GapStart!.Value - ArticleFollower.Overlap, lease))
-            if (FindArticleId(found) is { } id)
-                await posts.WakeAsync(SocialPost.Create(id, account.Id), post => Recover(post, found.Post));
+        {
+            if (
+                FindArticleId(found) is not { } id
+                || !await posts.WakeAsync(SocialPost.Create(id, account.Id), post => Recover(post, found.Post))
+            )
+                continue;
+            foreach (var channel in channels)
+                await posts.WakeAsync(SocialPost.Create(id, channel.Id), post =>
+                    post with
+                    {
+                        FoundElsewhere = found.Created,
+                    }
+                );
+        }
 
         static SocialPost? Recover(SocialPost post, RemotePost remote)
         {
@@ -66,7 +78,7 @@ internal sealed class PostSender(
     private static bool Knows(SocialPost post, RemotePost remote) => post.Remotes.Any(known => known.Id == remote.Id);
 
     private static string? FindArticleId(FoundPost found) =>
-        found.Link.Split(SocialAccount.LinkPath) is [_, var id] && SocialPost.IsArticleId(id) ? id : null;
+        found.Links.Select(link => link.Split(SocialAccount.LinkPath)[^1]).LastOrDefault(SocialPost.IsArticleId);
 
     private async Task TakeStepAsync(SocialPost listed)
     {
@@ -112,7 +124,7 @@ internal sealed class PostSender(
     {
         var outgoing = replyTo is null
             ? await sources.ComposeAsync(post, account, brief, lease)
-            : await ComposeNoticeAsync(post, new(brief.Note!, brief.Language, brief.IconPath));
+            : await ComposeNoticeAsync(post, new(post.Shown!.JoinNewNotes(brief), brief.Language, brief.IconPath));
         var attempt = new PostAttempt(time.Now(), PostFingerprint.Create(brief, post.Text));
         var key = post.Key ?? BlueskyRecord.CreateKey(time.Now());
         var pictureId = outgoing.Picture is null ? null : brief.PictureId;
@@ -143,14 +155,34 @@ internal sealed class PostSender(
     {
         var outgoing = await sources.ComposeAsync(post, account, brief, lease);
         var pictureId = outgoing.Picture is null ? null : brief.PictureId;
-        await posts.ChangeAsync(post, known => PostRules.AddPicture(known, pictureId) with { Shown = null });
+        await posts.ChangeAsync(post, known =>
+            PostRules.AddPicture(known, pictureId) with
+            {
+                Shown = null,
+                PendingEdit = time.Now(),
+            }
+        );
+        var mayBeOvertaken = (time.Now() - post.PendingEdit)?.Duration() < RepeatAfter;
         var remote = await client.EditAsync(post.Root!, outgoing, lease);
+        if (mayBeOvertaken)
+        {
+            await posts.ChangeAsync(post, known =>
+                PostRules.Adopt(known, remote, null) with
+                {
+                    PendingEdit = post.PendingEdit,
+                    Error = null,
+                    Failures = 0,
+                }
+            );
+            await PostponeAsync(post, RepeatAfter);
+            return;
+        }
         await posts.ChangeAsync(post, known =>
         {
             // Telegram keeps no history.
             if (account.Network == SocialNetwork.Telegram)
                 known = PostRules.AddPicture(known with { PictureIds = [] }, pictureId);
-            return PostRules.Adopt(known, remote, PostFingerprint.Create(brief, post.Text));
+            return PostRules.Adopt(known, remote, PostFingerprint.Create(brief, post.Text)) with { PendingEdit = null };
         });
     }
 

@@ -49,7 +49,7 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
         PostPicture? icon = null;
         if (Require(await rendering.ReadFileAsync(brief.IconPath, cancellation)) is { Length: > 0 } png)
             icon = new(brief.IconPath, png, "image/png", site.Value.Name);
-        var link = account.GetLink(post.ArticleId, site.Value);
+        var link = account.GetLink(post.ArticleId, site.Value, brief);
         return new(account.CreateWriter().Compose(brief, post.Text, link), link, brief, picture, icon);
     }
 

@@ -94,9 +94,38 @@ public abstract class SocialPostTests(TestSite site)
         await site.AdvanceAsync(TimeSpan.FromSeconds(5));
         Assert.Empty(account.Network.Posts);
 
+        await Poll.UntilAsync("the mirror", async () =>
+            (await site.GetTextAsync("/_mirrors.json")).Contains("localhost")
+        );
         await story.SendAsync("PATCH", new { urgency = 1 });
         await account.WaitForAsync(story.Id, site.Mirror.ToString());
         Assert.Single(account.Network.Posts);
+    }
+
+    [Fact]
+    public async Task An_imported_file_posts_nothing_and_a_copy_of_a_posted_article_has_its_own_post()
+    {
+        await using var account = await TestAccount.StartAsync(site, "Mastodon");
+        var folder = TestEnvironment.CreateFolder("social-import");
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "own.json"),
+            new TestStory(site).Create(new { headline = "Quiet too" }).ToJsonString()
+        );
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "wire.json"),
+            """{"uri":"urn:quiet","type":"text","language":"en","headline":"Quiet","body_html":"<p>Old.</p>"}"""
+        );
+        Assert.Equal(0, (await CommandLine.RunAsync(site, "import", folder)).ExitCode);
+        foreach (var story in new TestStory[] { new(site), new(site) })
+        {
+            await story.PostAsync(new { headline = "Tides of the week", standfirst = "The same as ever." });
+            await account.WaitForAsync(story.Id);
+        }
+
+        await site.SettleAsync();
+        Assert.DoesNotContain(account.Network.Posts.Values, post =>
+            post.Text.StartsWith("Quiet", StringComparison.Ordinal)
+        );
     }
 
     [Fact]

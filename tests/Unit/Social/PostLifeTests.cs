@@ -215,6 +215,114 @@ public sealed class PostLifeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_post_on_another_network_reveals_an_article_that_comes_again_with_a_new_date()
+    {
+        var restore = await rig.BackUpAsync();
+        await rig.StoreAsync(article);
+        await restore();
+        await rig.RunAsync();
+        await rig.StoreAsync(rig.CreateArticle());
+        await rig.StoreAsync(rig.CreateArticle(1));
+
+        Assert.All(Networks, network => Assert.Equal(2, network.Posts.Count));
+    }
+
+    [Fact]
+    public async Task After_a_restore_a_kill_report_allows_for_posts_that_were_sent_by_hand()
+    {
+        article = article with { FirstPublished = article.FirstPublished.AddDays(-9) };
+        await rig.StoreAsync(article);
+        var restore = await rig.BackUpAsync();
+        foreach (var network in Networks)
+            await rig.OrderAsync(article.Id, network, SocialAction.Send);
+        await rig.RunAsync();
+        await restore();
+        rig.World.Store(article, ArticleStates.Killed);
+        foreach (var network in Networks)
+            Assert.True(await rig.ReadKillAsync(article.Id, network) is { RemovedAt: null });
+
+        await rig.RunAsync();
+        Assert.Equal([SocialState.Unknown, SocialState.Removed, SocialState.Removed], await ListStatesAsync());
+        await rig.OrderAsync(article.Id, Telegram, SocialAction.ConfirmAbsent);
+        Assert.Null(await rig.ReadKillAsync(article.Id, Telegram));
+    }
+
+    [Fact]
+    public async Task A_restore_posts_no_article_that_was_due_before_it()
+    {
+        article = article with { Embargo = article.FirstPublished.AddMinutes(1) };
+        await rig.StoreAsync(article, ArticleStates.Embargoed);
+        await (await rig.BackUpAsync())();
+        await rig.StoreAsync(article);
+
+        Assert.Equal([SocialState.Unknown, SocialState.Failed, SocialState.Failed], await ListStatesAsync());
+        Assert.All(Networks, network => Assert.Empty(network.Posts));
+    }
+
+    [Theory, InlineData("5"), InlineData("6")]
+    public async Task A_link_to_another_message_or_to_none_is_rejected(string id)
+    {
+        Telegram.Posts["5"] = new("5", default, "Good morning");
+        Telegram.Faults.Enqueue(FakeFault.LostResponse);
+        await rig.StoreAsync(article);
+        await rig.RunAsync();
+
+        Assert.Equal(
+            400,
+            (await rig.OrderAsync(article.Id, Telegram, SocialAction.Link, "https://t.me/paper/" + id))?.Status
+        );
+    }
+
+    [Fact]
+    public async Task An_edit_that_arrives_late_does_not_outlast_the_next()
+    {
+        await rig.StoreAsync(article);
+        Mastodon.Faults.Enqueue(FakeFault.LateRequest);
+        await rig.StoreAsync(article with { Headline = "Second" });
+        await rig.StoreAsync(article with { Headline = "Third" });
+        await rig.RunAsync(3);
+
+        Assert.StartsWith("Third", Find(Mastodon).Text);
+    }
+
+    [Fact]
+    public async Task Bluesky_keeps_no_corrected_text_deleted_note_or_restricted_picture()
+    {
+        article = article with { RestrictedTo = null, Body = "<p><img src=\"/media/a\"></p>" };
+        await rig.ChooseAsync(article.Id, Bluesky, true, "Ten hurt");
+        await rig.StoreAsync(article);
+        await rig.StoreAsync(rig.AddNote(article, "A name"));
+        await rig.ChooseAsync(article.Id, Bluesky, null, "Two hurt");
+        await rig.RunAsync();
+        Assert.Contains("Two hurt", Find(Bluesky).Text);
+
+        await rig.StoreAsync(article);
+        Assert.DoesNotContain("A name", Find(Bluesky).Text);
+        Assert.NotNull(Find(Bluesky).Picture);
+        await rig.StoreAsync(
+            article with
+            {
+                RestrictedTo = ["paid"],
+                Pictures = [article.Pictures[0] with { MediaId = null, Address = "/b" }, article.Pictures[0]],
+            }
+        );
+        Assert.Null(Find(Bluesky).Picture);
+    }
+
+    [Fact]
+    public async Task A_new_token_keeps_the_settings_and_a_mirror_that_does_not_work_gets_no_link()
+    {
+        rig.World.Site.Mirrors.Add("https://mirror.example");
+        var desk = rig.Get<AccountDesk>();
+        await desk.SaveAsync(rig.GetId(Mastodon), new() { Mode = PostingMode.All, Mirror = "mirror.example" }, default);
+        var saved = await desk.SaveAsync(rig.GetId(Mastodon), new() { Token = FakeNetwork.Token }, default);
+        await rig.StoreAsync(article);
+
+        Assert.Equal("mirror.example", saved.Value!.Mirror);
+        Assert.Contains("https://paper.example/", Find(Mastodon).Text);
+    }
+
+    [Fact]
     public async Task A_site_without_accounts_sends_no_request()
     {
         foreach (var network in Networks)

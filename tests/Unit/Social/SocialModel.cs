@@ -152,6 +152,10 @@ internal sealed class SocialModel(SocialRig rig)
         var telegram = World.Networks[0];
         foreach (var id in World.Stories.Keys)
         {
+            foreach (var network in wasRestored ? World.Networks : [])
+                if (await rig.ReadAsync(id, network) is { State: SocialState.Failed, IsChosen: false })
+                    await rig.OrderAsync(id, network, SocialAction.Send);
+            await rig.ReadKillAsync(id, telegram);
             var post = await rig.ReadAsync(id, telegram);
             if (post.State != SocialState.Unknown || telegram.HasLateRequests)
                 continue;

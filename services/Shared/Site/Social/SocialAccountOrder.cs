@@ -18,7 +18,7 @@ public sealed record SocialAccountOrder
     /// <summary>The bot token, access token or app password. No response has it. Null keeps the saved one.</summary>
     public string? Token { get; init; }
 
-    public PostingMode Mode { get; init; }
+    public PostingMode? Mode { get; init; }
 
     /// <summary>The language of its edition; null for all editions.</summary>
     public string? Language { get; init; }

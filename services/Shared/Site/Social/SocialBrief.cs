@@ -13,8 +13,14 @@ public sealed record SocialBrief(string Headline, string Language, string IconPa
 
     public string? SponsorLabel { get; init; }
 
-    /// <summary>The retraction, or else the latest correction or clarification.</summary>
-    public string? Note { get; init; }
+    /// <summary>Its retractions, then its corrections and clarifications, the newest first.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The ids of its pictures that are behind the paywall.</summary>
+    public IReadOnlyList<string> RestrictedPictureIds { get; init; } = [];
+
+    /// <summary>The origins of the mirrors that work.</summary>
+    public IReadOnlyList<string> Mirrors { get; init; } = [];
 
     public string? PictureId { get; init; }
 

@@ -16,7 +16,8 @@ public sealed class FakeTelegram(Func<DateTimeOffset> clock) : FakeNetwork("Tele
 
     public bool MayPost { get; set; } = true;
 
-    protected override bool ChangesPost(Received request) => !request.Path.Contains("/get", StringComparison.Ordinal);
+    protected override bool ChangesPost(Received request) =>
+        !request.Path.Contains("/get") && !request.Path.Contains("Markup");
 
     protected override Reply Limit(IHeaderDictionary headers, TimeSpan pause) =>
         new(
@@ -48,6 +49,8 @@ public sealed class FakeTelegram(Func<DateTimeOffset> clock) : FakeNetwork("Tele
             "deleteMessage" when Now - known.Created > TimeSpan.FromHours(48) => Reject("message can't be deleted"),
             "deleteMessage" => Accept(Posts.TryRemove(known.Id, out _)),
             _ when known is null => Reject("message to edit not found"),
+            "editMessageReplyMarkup" when known.Picture is null => Accept(new { text = known.Text }),
+            "editMessageReplyMarkup" => Accept(new { caption = known.Text }),
             "editMessageText" when known.Picture is not null => Reject("there is no text in the message to edit"),
             "editMessageText" when known.Text == request["text"] => Reject("message is not modified"),
             "editMessageText" => Save(known with { Text = request["text"]! }),
