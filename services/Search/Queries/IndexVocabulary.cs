@@ -60,7 +60,8 @@ internal sealed class IndexVocabulary
     /// <summary>
     /// Words of the index that begin or end with a word, the most frequent first: Fußballstadion for Fußball. None if
     /// enough articles have the word itself. Short words are often letters of another word, as Bau in Abbau. So the
-    /// rest must then be words too, as in Wohnungsbau.
+    /// rest must then be words too, as in Wohnungsbau. A young site knows few words, so a word that no article has also
+    /// finds all compounds that end with it.
     /// </summary>
     public IEnumerable<string> FindLongerWords(string word)
     {
@@ -79,7 +80,10 @@ internal sealed class IndexVocabulary
         return isShort
             ? longer
                 .Take(MaxSplitWords)
-                .Where(found => splitter.IsMadeOfWords(found.Remainder))
+                .Where(found =>
+                    (found.Word.EndsWith(word, StringComparison.Ordinal) && !IsKnown(word))
+                    || splitter.IsMadeOfWords(found.Remainder)
+                )
                 .Select(found => found.Word)
             : longer.Select(found => found.Word);
     }

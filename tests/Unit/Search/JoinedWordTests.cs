@@ -30,6 +30,7 @@ public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles ar
     [InlineData("fussball", "stadium")]
     [InlineData("Stadion", "stadium")]
     [InlineData("Bau", "housing")]
+    [InlineData("Chor", "choir")]
     [InlineData("Miete Bremse", "rent")]
     [InlineData("Preis Bremse", "rent")]
     [InlineData("Donaudampfschifffahrt", "ship")]
@@ -81,6 +82,8 @@ public abstract class JoinedWordTests(Engine engine, JoinedWordTests.Articles ar
                     ("stadium", "de", "Das Fußballstadion wird umgebaut"),
                     ("housing", "de", "Der Wohnungsbau stockt"),
                     ("mining", "de", "Der Abbau endet; nach dem Umbau kommt der Aufbau"),
+                    ("choir", "de", "Der Männerchor singt"),
+                    ("dance", "de", "Eine Choreografie begeistert"),
                     ("rent", "de", "Die Mietpreisbremse gilt weiter"),
                     ("ship", "de", "Donaudampfschifffahrtsgesellschaft feiert"),
                     ("berries", "nb", "Blåbærturen er åpnet"),
