@@ -127,7 +127,7 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
         {
             Link = site.AddressOf(article.Path!),
             PermanentLink = site.AddressOf("/articles/" + article.Id),
-            Slug = article.Slug ?? Slug.Create(article.Headline, ArticleAddress.SlugLength),
+            Slug = article.Slug ?? Slug.Create(article.Headline, ArticleAddress.SlugLength, article.Language),
             Excerpt = article.Standfirst,
             Updated = article.Updated,
             Terms = [.. ListTerms(article).Select(term => terms.Describe(term.Kind, term.Names))],

@@ -31,7 +31,7 @@ public static partial class ArticleAddress
             path.Append('/').Append(Uri.EscapeDataString(segment));
         var published = TimeZoneInfo.ConvertTime(article.FirstPublished, site.FindZone());
         path.Append(CultureInfo.InvariantCulture, $"/{published:yyyy'/'MM'/'dd}/");
-        var words = article.Slug ?? Slug.Create(article.Headline, SlugLength);
+        var words = article.Slug ?? Slug.Create(article.Headline, SlugLength, article.Language);
         path.Append(Uri.EscapeDataString(words.Length > 0 ? words : "article")).Append('-').Append(article.Id);
         return article with { Path = path.ToString(), Edition = edition, SectionPath = sectionPath };
     }

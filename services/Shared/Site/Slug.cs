@@ -57,6 +57,17 @@ public static partial class Slug
         return StreamSafeText.Normalise(slug.ToString().Trim('-'), NormalizationForm.FormC);
     }
 
+    /// <summary>
+    /// The slug of a headline. German spells its umlauts out, because Schwüle and Schwule are different words.
+    /// </summary>
+    public static string Create(string text, int maxLength, string language)
+    {
+        if (!language.Split('-')[0].Equals("de", StringComparison.OrdinalIgnoreCase))
+            return Create(text, maxLength);
+        var letters = new StringBuilder(StreamSafeText.Normalise(text, NormalizationForm.FormC).ToLowerInvariant());
+        return Create(letters.Replace("ä", "ae").Replace("ö", "oe").Replace("ü", "ue").ToString(), maxLength);
+    }
+
     private static string SpellOutSigns(string text) =>
         text.AsSpan().IndexOfAny('#', '+') < 0
             ? text
