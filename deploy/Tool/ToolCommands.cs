@@ -67,6 +67,7 @@ public static class ToolCommands
             EraseCommand.Create(),
             SamplesCommand.Create(),
             ThemeCommand.Create(checkTheme),
+            LanguageCommand.Create(),
             KeysCommand.Create(),
             PeopleCommand.Create(),
             ConfigCommand.Create(),

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Mime;
 using System.Security.Cryptography;
 using System.Text;
@@ -32,14 +33,7 @@ internal static class GatewayResponses
     public static Task WriteUnavailablePageAsync(HttpContext context, SiteOptions site)
     {
         context.Response.Headers.RetryAfter = RetryAfterSeconds;
-        return WritePageAsync(
-            context,
-            StatusCodes.Status503ServiceUnavailable,
-            site,
-            "This page cannot be shown just now",
-            "Part of our site is being restarted. Please try again in a few seconds. "
-                + "Pages that were read recently still work, as does the <a href=\"/\">front page</a>."
-        );
+        return WritePageAsync(context, StatusCodes.Status503ServiceUnavailable, site, "outageTitle", "outageText");
     }
 
     /// <summary>Writes the page for a reader whose form got no response. The browser still has its text.</summary>
@@ -50,9 +44,8 @@ internal static class GatewayResponses
             context,
             StatusCodes.Status503ServiceUnavailable,
             site,
-            "Your form could not be completed just now",
-            "Part of our site is being restarted. Keep this page open, and reload it in a minute: "
-                + "your browser then sends the form again, with all that you have typed."
+            "formOutageTitle",
+            "formOutageText"
         );
     }
 
@@ -64,45 +57,24 @@ internal static class GatewayResponses
             context,
             StatusCodes.Status503ServiceUnavailable,
             site,
-            "The newsroom is not responding",
-            "It may be restarting. Keep this page open and reload it in a few seconds. "
-                + "The <a href=\"/\">public site</a> does not depend on it."
+            "newsroomOutageTitle",
+            "outageText"
         );
     }
 
     /// <summary>Writes the "not found" page that replaces Rendering's own while that is unavailable.</summary>
     public static Task WriteNotFoundPageAsync(HttpContext context, SiteOptions site) =>
-        WritePageAsync(
-            context,
-            StatusCodes.Status404NotFound,
-            site,
-            "Page not found",
-            "The URL may be mistyped. Go to the <a href=\"/\">front page</a> "
-                + "or <a href=\"/search\">search</a> for the article."
-        );
+        WritePageAsync(context, StatusCodes.Status404NotFound, site, "missingTitle", "missingText");
 
     /// <summary>Writes the page for a search whose text is not valid UTF-8.</summary>
     public static Task WriteUnreadableSearchPageAsync(HttpContext context, SiteOptions site) =>
-        WritePageAsync(
-            context,
-            StatusCodes.Status400BadRequest,
-            site,
-            "This search link is not valid",
-            "The search text in this link is malformed. Please type it into the <a href=\"/search\">search page</a>."
-        );
+        WritePageAsync(context, StatusCodes.Status400BadRequest, site, "badSearchTitle", null);
 
     /// <summary>Writes the page for a reader whose address has exceeded its rate limit.</summary>
     public static Task WriteTooManyRequestsPageAsync(HttpContext context, SiteOptions site)
     {
         context.Response.Headers.RetryAfter = "2";
-        return WritePageAsync(
-            context,
-            StatusCodes.Status429TooManyRequests,
-            site,
-            "Too many requests",
-            "Your network has requested too many pages. Please wait a few seconds. "
-                + "Pages that were read recently still work, as does the <a href=\"/\">front page</a>."
-        );
+        return WritePageAsync(context, StatusCodes.Status429TooManyRequests, site, "tooManyTitle", "tooManyText");
     }
 
     /// <summary>
@@ -111,15 +83,8 @@ internal static class GatewayResponses
     /// </summary>
     public static Task WriteMisdirectedAsync(HttpContext context, SiteOptions site)
     {
-        var main = HtmlEncoder.Default.Encode(site.Address);
         return HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method)
-            ? WritePageAsync(
-                context,
-                StatusCodes.Status421MisdirectedRequest,
-                site,
-                "This site is at another URL",
-                $"It is not served on this host name. Its main URL is <a href=\"{main}\">{main}</a>."
-            )
+            ? WritePageAsync(context, StatusCodes.Status421MisdirectedRequest, site, "otherHostTitle", null)
             : WriteProblemAsync(
                 context,
                 StatusCodes.Status421MisdirectedRequest,
@@ -151,14 +116,26 @@ internal static class GatewayResponses
         HttpContext context,
         int status,
         SiteOptions site,
-        string heading,
-        string bodyHtml
+        string headingKey,
+        string? textKey
     )
     {
+        var edition = site.Editions.FirstOrDefault(one => context.Request.Path.StartsWithSegments("/" + one.Segment));
+        var texts = site.GetReaderTexts(edition?.Language ?? site.Language);
+        var heading = WebUtility.HtmlEncode(texts[headingKey]);
+        var explanation = textKey is null ? null : $"<p>{WebUtility.HtmlEncode(texts[textKey])}</p>";
+        var home = "/" + edition?.Segment;
+        var links = status switch
+        {
+            StatusCodes.Status421MisdirectedRequest => WriteLink(site.Address, site.Address),
+            StatusCodes.Status400BadRequest or StatusCodes.Status404NotFound => WriteLink(home, texts["home"])
+                + WriteLink(home.TrimEnd('/') + "/search", texts["search"]),
+            _ => WriteLink(home, texts["home"]),
+        };
         var (style, siteName) = (BuildStyle(site), HtmlEncoder.Default.Encode(site.Name));
         var html = $"""
             <!doctype html>
-            <html lang="en">
+            <html lang="{texts.Language}" dir="{TextDirection.Direction(texts.Language)}">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -170,7 +147,7 @@ internal static class GatewayResponses
             <header><a href="/">{siteName}</a></header>
             <main>
             <h1>{heading}</h1>
-            <p>{bodyHtml}</p>
+            {explanation}{links}
             </main>
             </body>
             </html>
@@ -191,4 +168,7 @@ internal static class GatewayResponses
         if (!HttpMethods.IsHead(context.Request.Method))
             await context.Response.Body.WriteAsync(bytes, context.RequestAborted);
     }
+
+    private static string WriteLink(string url, string label) =>
+        $"<p><a href=\"{WebUtility.HtmlEncode(url)}\">{WebUtility.HtmlEncode(label)}</a></p>";
 }

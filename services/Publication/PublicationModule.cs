@@ -9,6 +9,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Publication.Addresses;
 using Broadsheet.Publication.Design;
 using Broadsheet.Publication.Fronts;
+using Broadsheet.Publication.Languages;
 using Broadsheet.Publication.Library;
 using Broadsheet.Publication.Mirrors;
 using Broadsheet.Publication.Pages;
@@ -94,6 +95,7 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
         operators.MapDesign();
         operators.MapRedirects();
         operators.MapSponsors();
+        operators.MapLanguages();
         routes.MapMirrorsForServices();
         routes.MapSiteRecords();
         routes.MapDesignFiles();

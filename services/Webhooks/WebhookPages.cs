@@ -103,7 +103,7 @@ internal static class WebhookPages
         var rows = webhooks.Select(webhook =>
             Entry(
                 page.Link($"webhooks/{webhook.Id}", GetName(webhook)),
-                [Facts(webhook.Address, page["created", page.Date(webhook.Created)])],
+                [page.Facts(webhook.Address, page["created", page.Date(webhook.Created)])],
                 webhook.IsPaused ? page.Badge("warn", "state.paused") : page.Badge("good", "state.active")
             )
         );
@@ -127,7 +127,7 @@ internal static class WebhookPages
         return SafeHtml.Join([
             page.Heading(GetName(webhook), webhook.Address, page.Back("webhooks", "webhooks.all")),
             Notice(webhook.IsPaused ? page["webhooks.paused"] : null, bad: true),
-            Facts(webhook.Types ?? WebhookMessage.Types.Except(WebhookMessage.OptionalTypes)),
+            page.Facts(webhook.Types ?? WebhookMessage.Types.Except(WebhookMessage.OptionalTypes)),
             page.Form($"webhooks/{webhook.Id}/replay", "card", fields),
             page.Confirm($"webhooks/{webhook.Id}/remove", "webhooks.remove"),
             page.Entries(messages.Select(message => Message(page, message)), "webhooks.noMessages"),
@@ -138,17 +138,17 @@ internal static class WebhookPages
         Entry(
             Isolate(message.Type),
             [
-                Facts(
+                page.Facts(
                     page.Date(message.Created),
                     message.Id,
                     message.NextAttempt is { } next ? page["webhooks.next", page.Date(next)] : null
                 ),
                 .. message.Attempts.Select(attempt =>
-                    Facts(
+                    page.Facts(
                         page.Date(attempt.Time),
                         attempt.Status is { } status ? $"HTTP {status}" : null,
                         attempt.Error,
-                        page["time.milliseconds", attempt.Duration.TotalMilliseconds]
+                        page["time.milliseconds", (int)attempt.Duration.TotalMilliseconds]
                     )
                 ),
             ],

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Broadsheet.Site;
+using Broadsheet.Localization;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Members;
@@ -50,10 +50,10 @@ public sealed class OwnerJourneyTests : IDisposable
         Assert.True((bool)Assert.Single(stripe.List("subscription"))["cancel_at_period_end"]!);
         Assert.All(relay.ListTo(Email), mail => Assert.Contains("/impressum", mail.TextBody));
         read.AddRange(relay.ListTo(Email).Select(mail => $"{mail.Subject}\n{mail.TextBody}"));
-        var german = string.Join('\n', ReaderText.GetDefaults("de").Values);
-        var english = ReaderText
-            .GetDefaults("en")
-            .Values.Append("News")
+        var german = string.Join('\n', BuiltInTexts.Find(TextSet.Readers, "de")!.Texts.Values);
+        var english = BuiltInTexts
+            .Find(TextSet.Readers, "en")!
+            .Texts.Values.Append("News")
             .Where(text => text.Length > 3 && !Has(german, text));
         Assert.All(english, text => Assert.DoesNotContain(read, seen => Has(seen, text)));
 

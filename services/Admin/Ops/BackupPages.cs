@@ -35,7 +35,7 @@ internal static class BackupPages
     private static SafeHtml Render(OpsPage page, BackupStatus status, BackupOptions options)
     {
         var last = status.LastAt is { } time
-            ? page["backups.last", page.Date(time), page.Time(time), status.LastTarget]
+            ? page["backups.last", ("time", page.Date(time)), ("ago", page.Time(time)), ("target", status.LastTarget)]
             : page["backups.none"];
         var download = SafeHtml.Format(
             $"""

@@ -73,7 +73,7 @@ internal static class FailedPages
                 message.Reason,
                 page.Back("failed", "failed.all")
             )}
-            {Facts(message.Consumer, message.Event, message.ArticleId)}
+            {page.Facts(message.Consumer, message.Event, message.ArticleId)}
             <div class="row">{Actions(page, message.Id, message.Event)}</div>
             <section><h2>{page["failed.exception"]}</h2><pre dir="ltr">{message.Content?.Details}</pre></section>
             <section><h2>{page["failed.event"]}</h2><pre dir="ltr">{message.Content?.Body}</pre></section>
@@ -89,7 +89,7 @@ internal static class FailedPages
             Isolate($"{group.Consumer}: {group.Exception}"),
             [
                 Line(group.Reason, "failing"),
-                Facts(
+                page.Facts(
                     page["failed.count", group.Count],
                     page["failed.first", page.Time(group.FirstFailed)],
                     page["failed.last", page.Time(group.LastFailed)]

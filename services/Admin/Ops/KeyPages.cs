@@ -75,11 +75,11 @@ internal static class KeyPages
         if (key.MadeAt is not { } createdAt)
             return Entry(title, [Line(page["keys.configured"]), policy]);
         var sections = string.Join(", ", key.Sections ?? [page["keys.allSections"]]);
-        var facts = Facts(
+        var facts = page.Facts(
             key.Hint is null ? null : page["keys.hint", key.Hint],
             page["created", page.Date(createdAt)],
             key.LastUsed is { } used ? page["keys.used", page.Date(used)] : page["keys.unused"],
-            page["keys.rights", string.Join(", ", key.Scopes), sections],
+            page["keys.rights", ("rights", string.Join(", ", key.Scopes)), ("sections", sections)],
             key.Id
         );
         return Entry(title, [facts, policy], page.Confirm($"keys/{key.Id}/remove", "keys.remove"));

@@ -3,6 +3,7 @@ using System.Text;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Site;
 
 namespace Broadsheet.Admin.Ops;
 
@@ -46,7 +47,7 @@ internal static class OpsFrame
         return SafeHtml.Format(
             $"""
             <!doctype html>
-            <html lang="en">
+            <html lang="{page.Catalog.Language}" dir="{TextDirection.Direction(page.Catalog.Language)}">
             <head>
             <meta charset="utf-8">
             <title>{title} · {site}</title>

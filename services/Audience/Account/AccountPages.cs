@@ -13,9 +13,7 @@ namespace Broadsheet.Audience.Account;
 internal sealed class AccountPages(RenderingServiceClient rendering, SiteRecords records, IOptions<SiteOptions> site)
 {
     /// <summary>A text of the readers' interface, as the site has worded it.</summary>
-    public string GetText(string language, string key) =>
-        site.Value.InterfaceText.GetValueOrDefault(language)?.GetValueOrDefault(key)
-        ?? ReaderText.GetDefaults(language)[key];
+    public string GetText(string language, string key) => site.Value.GetReaderTexts(language)[key];
 
     /// <summary>The legal links and the postal address, to follow the last line break of a plain-text mail.</summary>
     public string GetMailFooter(string language)

@@ -91,7 +91,7 @@ internal sealed class ExportBody(
     private string Translate(string key, string placeholder, string value) =>
         Translate(key).Replace(placeholder, value, StringComparison.Ordinal);
 
-    private string Translate(string key) => ReaderText.GetDefaults(language)[key];
+    private string Translate(string key) => site.GetReaderTexts(language)[key];
 
     private string Format(DateTimeOffset time) =>
         TimeZoneInfo.ConvertTime(time, site.FindZone()).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);

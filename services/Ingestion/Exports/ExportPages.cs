@@ -70,8 +70,8 @@ internal static class ExportPages
             return OpsPage.Line(page["export.begun", time]);
         var warning = OpsPage.Notice(status.Overtaken > 0 ? page["export.overtaken"] : null, bad: true);
         var state = status.IsComplete
-            ? page["export.complete", time, SiteExportStatus.ReportName]
-            : page["export.running", time, status.CountArticles(), status.Total];
+            ? page["export.complete", ("time", time), ("file", SiteExportStatus.ReportName)]
+            : page["export.running", ("time", time), ("done", status.CountArticles()), ("total", status.Total)];
         var figures = page.Figures(
             ("export.published", page["number", status.Published]),
             ("export.unpublished", page["number", status.Unpublished]),

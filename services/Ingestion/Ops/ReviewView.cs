@@ -113,7 +113,8 @@ internal static class ReviewView
         );
 
     private static string Facts(OpsPage page, ReviewItem item) =>
-        $"{item.Pending!.Article.Source.Name} · {string.Join(" / ", item.Pending.Article.Section)} · "
+        $"{item.Pending!.Article.Source.Name} {page["separator"]} "
+        + $"{string.Join(" / ", item.Pending.Article.Section)} {page["separator"]} "
         + page.Time(item.Since);
 
     private static IEnumerable<string> ListMedia(Article article) =>

@@ -95,8 +95,8 @@ internal static class SourceRoutes
         if (refused.Count == 0)
             return request.Finish("sources", "source.imported", file.FileName, added, known);
         request.Record("source.imported", file.FileName);
-        var outcome = request.Page["done.source.imported", added, known];
-        var failure = request.Page["sources.refused", refused.Count, refused[0]];
+        var outcome = request.Page["done.source.imported", ("count", added), ("known", known)];
+        var failure = request.Page["sources.refused", ("count", refused.Count), ("reason", refused[0])];
         return await ListAsync(request, sources, new($"{outcome} {failure}"));
     }
 

@@ -74,8 +74,9 @@ internal static partial class SourceView
 
     private static string? DescribeFailure(OpsPage page, SourceReport source) =>
         source.LastError is null ? null
-        : source.PausedBy == "failures" ? page["sources.pausedAfter", source.Failures, source.LastError]
-        : page["sources.failures", source.Failures, source.LastError];
+        : source.PausedBy == "failures"
+            ? page["sources.pausedAfter", ("count", source.Failures), ("reason", source.LastError)]
+        : page["sources.failures", ("count", source.Failures), ("reason", source.LastError)];
 
     private static SafeHtml Figures(OpsPage page, SourceReport source)
     {
@@ -92,7 +93,7 @@ internal static partial class SourceView
             ("sources.accepted", page["number", source.Accepted]),
             ("sources.success", page.Time(source.LastSuccess)),
             ("sources.next", DescribeNextPoll(page, source)),
-            ("sources.unchanged", page["sources.polls", source.Polls, source.Unchanged]),
+            ("sources.unchanged", page["sources.polls", ("count", source.Polls), ("unchanged", source.Unchanged)]),
             ("sources.hub", hub)
         );
     }

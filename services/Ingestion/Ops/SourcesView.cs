@@ -46,7 +46,10 @@ internal static class SourcesView
         );
         return SafeHtml.Format(
             $"""
-            {page.Heading(page["sources.title"], page["sources.summary", sources.Count, failing, paused])}
+            {page.Heading(
+                page["sources.title"],
+                page["sources.summary", ("count", sources.Count), ("failing", failing), ("paused", paused)]
+            )}
             <section class="card"><h2>{page["sources.add"]}</h2>{page.Form("sources/find", "line", find)}
             <details {(page.Entered?.ContainsKey("name") == true ? "open" : "")}>
             <summary>{page["sources.protected"]}</summary>{page.Form("sources/add", "stack", add)}</details></section>
@@ -74,7 +77,7 @@ internal static class SourcesView
         SafeHtml.Format(
             $"""
             <h2>{Isolate(feed.Title)}</h2>
-            {Facts(
+            {page.Facts(
                 feed.Format,
                 feed.Language,
                 feed.Items == 0 ? null : page["sources.items", feed.Items],
@@ -98,7 +101,7 @@ internal static class SourcesView
         Entry(
             page.Link($"sources/{source.Id}", source.Name),
             [
-                Facts(
+                page.Facts(
                     source.Format,
                     source.ItemsPerDay is { } perDay ? page["sources.rhythm", perDay] : null,
                     $"{page["sources.success"]}: {page.Time(source.LastSuccess)}",

@@ -98,7 +98,10 @@ internal sealed class QueueForms(
         if (failed is not [var first, ..])
             return await FinishAsync(null, $"{order.Action}", GetAnchor(form));
         var detail = Explain(first, order);
-        var summary = ids.Length == 1 ? detail : text["comments.someFailed", failed.Count, ids.Length, detail];
+        var summary =
+            ids.Length == 1
+                ? detail
+                : text["comments.someFailed", ("failed", failed.Count), ("total", ids.Length), ("reason", detail)];
         return await ShowAsync(new(summary, first.Status));
     }
 

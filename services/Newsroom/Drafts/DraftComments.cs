@@ -76,7 +76,10 @@ internal sealed class DraftComments(DraftStore store, Actor actor, AuditLog audi
         : comment.Parent is not null && !draft.Comments.Any(known => known.Id == comment.Parent && known.Parent is null)
             ? new Problem(text["error.notFound"], StatusCodes.Status404NotFound)
         : draft.Comments.Count >= MaxComments || draft.Comments.Sum(known => known.Text.Length) > MaxTotalText
-            ? new Problem(text["draft.error.comments", MaxComments, MaxTotalText], StatusCodes.Status409Conflict)
+            ? new Problem(
+                text["draft.error.comments", ("limit", MaxComments), ("length", MaxTotalText)],
+                StatusCodes.Status409Conflict
+            )
         : draft with { Comments = [.. draft.Comments, comment] };
 
     private async Task<Result<Draft>> RecordAsync(Result<Draft> result, string action)

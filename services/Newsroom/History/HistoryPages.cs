@@ -21,7 +21,7 @@ internal sealed class HistoryPages(
     public Task<IResult> ShowAsync(string id, string? done, int? upTo) => WithArticleAsync(id, current =>
         {
             var key = "history.done." + done;
-            var feedback = UiText.Catalogues[text.Language].ContainsKey(key) ? new Feedback("good", text[key]) : null;
+            var feedback = text.Find(key) is not null ? new Feedback("good", text[key]) : null;
             return RenderArticleAsync(current, feedback, StatusCodes.Status200OK, upTo);
         });
 

@@ -86,7 +86,10 @@ internal sealed class InboxDecider(
     private async Task<InboxOutcome> DescribeReleaseAsync(InboxItem item, DateTimeOffset? at, bool isPlan)
     {
         if (isPlan && at is { } planned)
-            return new(text["inbox.updateScheduled", item.Headline, FormatTime(planned)], "info");
+            return new(
+                text["inbox.updateScheduled", ("headline", item.Headline), ("time", FormatTime(planned))],
+                "info"
+            );
         for (var start = time.GetTimestamp(); time.GetElapsedTime(start) < ReceiptTimeout; )
         {
             var details = await api.Articles.FindAsync(item.Id);
@@ -102,7 +105,11 @@ internal sealed class InboxDecider(
         stored switch
         {
             { State: ArticleStates.Embargoed } when stored.ReadArticle()?.Embargo is { } end => new(
-                text[end == item.Embargo ? "inbox.embargoed" : "inbox.scheduled", item.Headline, FormatTime(end)],
+                text[
+                    end == item.Embargo ? "inbox.embargoed" : "inbox.scheduled",
+                    ("headline", item.Headline),
+                    ("time", FormatTime(end))
+                ],
                 "info"
             ),
             { State: not ArticleStates.Published } => new(text["inbox.offSite", item.Headline], "warn"),

@@ -93,6 +93,7 @@ internal static class NewsroomMap
         new(NavigationPlace.Content, "sections", "/newsroom/sections", Permissions.Publish),
         new(NavigationPlace.Content, "topics", "/newsroom/topics", Permissions.Publish),
         new(NavigationPlace.Content, "authors", "/newsroom/authors", Permissions.Publish),
+        new(NavigationPlace.Content, "translations", "/newsroom/settings/translations", Permissions.Administer),
         new(NavigationPlace.Content, "text", "/newsroom/settings/text", Permissions.Administer)
         {
             Title = "settings.field.interfaceText",

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Broadsheet.Localization;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -13,33 +14,52 @@ namespace Broadsheet.Newsroom.Layout;
 /// </summary>
 public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
 {
-    private const string Fallback = "en";
+    private TextCatalog? catalog;
+    private string? chosen;
 
-    /// <summary>The texts by language and key.</summary>
-    internal static readonly IReadOnlyDictionary<string, Dictionary<string, string>> Catalogues = ReadCatalogues();
+    /// <summary>The person may become known in the course of a request.</summary>
+    public TextCatalog Catalog
+    {
+        get
+        {
+            var language = context.Features.Get<Actor>()?.Language;
+            if (catalog is null || language != chosen)
+                catalog = site
+                    .Value.GetTexts()
+                    .Open(TextSet.Newsroom, context.Request.ListLanguages().Prepend(language));
+            chosen = language;
+            return catalog;
+        }
+    }
 
-    public string Language =>
-        context
-            .Request.GetTypedHeaders()
-            .AcceptLanguage.OrderByDescending(accepted => accepted.Quality ?? 1)
-            .Select(accepted => accepted.Value.ToString().Split('-')[0])
-            .Prepend(context.Features.Get<Actor>()?.Language ?? "")
-            .FirstOrDefault(Catalogues.ContainsKey, Fallback);
+    /// <summary>The languages from which a person can choose.</summary>
+    public IEnumerable<string> Languages => site.Value.GetTexts().ListLanguages(TextSet.Newsroom);
 
-    public CultureInfo Culture => CultureInfo.GetCultureInfo(Language);
+    public string Language => Catalog.Language;
 
-    public string Direction => Culture.TextInfo.IsRightToLeft ? "rtl" : "ltr";
+    public CultureInfo Culture => Catalog.Culture;
 
-    /// <summary>The text of a key, with values for <c>{0}</c>, <c>{1}</c> … An unknown key is its own text.</summary>
-    public string this[string key, params object?[] values] =>
-        string.Format(Culture, Catalogues[Language].GetValueOrDefault(key, key), values);
+    public string Direction => TextDirection.Direction(Language);
+
+    /// <summary>The sign between short facts, with its spaces. In Arabic, a dot would read as a zero.</summary>
+    public string Separator => $" {Catalog["separator"]} ";
+
+    public string this[string key] => Catalog[key];
+
+    /// <summary>A text with one placeholder.</summary>
+    public string this[string key, object? value] => Catalog[key, value];
+
+    public string this[string key, params (string Name, object? Value)[] values] => Catalog[key, values];
+
+    /// <summary>The text of a key that may not exist.</summary>
+    public string? Find(string key) => Catalog.Find(key);
 
     /// <summary>The texts whose keys begin with one of the prefixes, as JSON for a script.</summary>
     public string Export(params string[] prefixes) =>
         JsonSerializer.Serialize(
-            Catalogues[Language]
-                .Where(text => prefixes.Any(prefix => text.Key.StartsWith(prefix, StringComparison.Ordinal)))
-                .ToDictionary(),
+            Catalog
+                .Keys.Where(key => prefixes.Any(prefix => key.StartsWith(prefix, StringComparison.Ordinal)))
+                .ToDictionary(key => key, Catalog.Export),
             Contracts.JsonDefaults.Options
         );
 
@@ -61,24 +81,7 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
         FormatTime(time, FormatTime(time, "yyyy") == FormatTime(now, "yyyy") ? "d MMM, HH:mm" : "d MMM yyyy");
 
     /// <summary>A whole number with the language's digits and group separator.</summary>
-    public string FormatNumber(long number) => Localise(number.ToString("N0", Culture));
+    public string FormatNumber(long number) => Catalog.ConvertDigits(number.ToString("N0", Culture));
 
-    public string FormatMoney(Money amount) => Localise(amount.Format(Language));
-
-    private string Localise(string number) =>
-        string.Concat(
-            number.Select(sign => char.IsAsciiDigit(sign) ? Culture.NumberFormat.NativeDigits[sign - '0'] : $"{sign}")
-        );
-
-    private static Dictionary<string, Dictionary<string, string>> ReadCatalogues() =>
-        StaticAssets
-            .ReadResources("Text/")
-            .GroupBy(file => file.Name.Split('.')[1])
-            .ToDictionary(
-                language => language.Key,
-                language =>
-                    language
-                        .SelectMany(file => JsonSerializer.Deserialize<Dictionary<string, string>>(file.Content)!)
-                        .ToDictionary()
-            );
+    public string FormatMoney(Money amount) => Catalog.ConvertDigits(amount.Format(Language));
 }

@@ -67,7 +67,7 @@ internal sealed class LegalForms(
             "terms" => "legalTerms",
             _ => null,
         };
-        return key is null ? null : ReaderText.GetDefaults(site.Value.Language)[key];
+        return key is null ? null : site.Value.GetReaderTexts(site.Value.Language)[key];
     }
 
     // The settings name the page already, so nobody has to come back after publishing it.

@@ -157,7 +157,8 @@ internal static class LibraryRoutes
             : await ShowListAsync(
                 request,
                 editor,
-                problem ?? new(text["media.someUsed", count, ids.Count], StatusCodes.Status409Conflict)
+                problem
+                    ?? new(text["media.someUsed", ("done", count), ("total", ids.Count)], StatusCodes.Status409Conflict)
             );
     }
 

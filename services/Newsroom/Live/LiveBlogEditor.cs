@@ -124,7 +124,7 @@ internal sealed class LiveBlogEditor(
         : form.Pictures is not { } pictures ? null
         : pictures.Any(picture => picture?.Alt is null) ? new(text["live.needsAlt"])
         : pictures.Any(picture => picture!.Alt!.Length > MaxAlt || picture.Credit?.Length > MaxCredit)
-            ? TooLarge(text["live.altTooLong", MaxAlt, MaxCredit])
+            ? TooLarge(text["live.altTooLong", ("altLimit", MaxAlt), ("creditLimit", MaxCredit)])
         : null;
 
     private Problem? CheckRevision(int revision) => revision > 0 ? null : new(text["live.needsRevision"]);

@@ -119,7 +119,11 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
         if (typed == "" || amount.Value is not null)
             return null;
         var readings = string.Join(" / ", amount.Readings.Select(reading => reading.FormatNumber()));
-        return new(readings == "" ? text["members.badPrice"] : text["members.unclearPrice", typed, readings]);
+        return new(
+            readings == ""
+                ? text["members.badPrice"]
+                : text["members.unclearPrice", ("price", typed), ("examples", readings)]
+        );
     }
 
     private Result<TierOptions> Read(IFormCollection form, string id)

@@ -68,7 +68,7 @@ internal static class SiteHealth
         var late = (site.Time - site.OldestWaiting > LongestDelivery ? site.Waiting ?? 0 : 0) + (site.Unannounced ?? 0);
         var (verdict, note) =
             !site.BusConnected ? ("bad", text["overview.noBus"])
-            : late > 0 ? ("bad", text["overview.late", text.FormatNumber(late)])
+            : late > 0 ? ("bad", text["overview.late", late])
             : (site.Waiting is null || site.Unannounced is null ? "unknown" : "good", null);
         return new("overview.delivery", null, verdict, note is null ? [] : [note]);
     }

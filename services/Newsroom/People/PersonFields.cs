@@ -28,7 +28,7 @@ internal sealed class PersonFields(UiText text)
 
     public Problem? CheckPassword(string password) =>
         password.Length is < MinPassword or > MaxPassword
-            ? new(text["people.badPassword", MinPassword, MaxPassword])
+            ? new(text["people.badPassword", ("minimum", MinPassword), ("limit", MaxPassword)])
             : null;
 
     /// <summary>Reads a role's name, and sections as names or paths, like <c>Sport</c> or <c>news/local</c>.</summary>

@@ -24,7 +24,7 @@ internal static class SettingsRoutes
 
     public static void AddSettingsPages(this WebApplicationBuilder builder)
     {
-        builder.Services.AddScoped<ContentLanguageForms>();
+        builder.Services.AddScoped<ContentLanguageForms>().AddScoped<LanguageFileForms>();
         foreach (var group in SettingsGroup.All)
             builder.Services.AddSingleton(
                 new NavigationLink(group.Place, "settings." + group.Name, group.Url, Permissions.Administer)
@@ -49,6 +49,7 @@ internal static class SettingsRoutes
         settings.MapThemeForms();
         settings.MapPost("", SaveAsync);
         settings.MapInterfaceText();
+        LanguageFileForms.Map(settings);
         settings.MapGet("/preview", PreviewVersionAsync);
         settings.MapPost("/preview", PreviewFormAsync);
         settings.MapGet("/history", (int? before, IngestionClient api) => ShowHistoryAsync(api, before));

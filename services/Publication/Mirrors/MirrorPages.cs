@@ -69,7 +69,7 @@ internal static class MirrorPages
         return Entry(
             SafeHtml.Join([Isolate(mirror.Host), state], " "),
             [
-                Facts(mirror.Address, mirror.Since is { } since ? page["mirrors.since", page.Date(since)] : null),
+                page.Facts(mirror.Address, mirror.Since is { } since ? page["mirrors.since", page.Date(since)] : null),
                 Line(mirror.Problem, "failing"),
             ],
             mirror.On

@@ -4,6 +4,9 @@
 (() => {
   'use strict';
   const { count, show, digits } = document.currentScript.dataset;
+  // One text, or its plural forms with the language of their rules.
+  const forms = JSON.parse(count);
+  const chooseForm = number => forms[new Intl.PluralRules(forms.language).select(number)] ?? forms.other ?? forms;
   const list = document.querySelector('[data-posts]'),
     top = document.querySelector('[data-pinned]');
   const find = id => document.getElementById('post-' + id),
@@ -58,7 +61,7 @@
     waiting.set(id, post);
     notice(
       1,
-      count.replace(
+      chooseForm(waiting.size).replace(
         '{count}',
         new Intl.NumberFormat(
           digits ? `${document.documentElement.lang}-u-nu-${digits}` : document.documentElement.lang,

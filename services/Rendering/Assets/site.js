@@ -5,7 +5,8 @@
   const root = document.documentElement,
     body = document.body,
     { live, version, time, digits, several, show, breaking, updated, gone, saved, moment, close, copied, preview } =
-      document.currentScript.dataset;
+      document.currentScript.dataset,
+    { separator } = document.currentScript.dataset;
   const all = (selector, from = document) => [...from.querySelectorAll(selector)];
   const idIn = path => /-([a-z0-9]{16})(\/|$)/.exec(path || '')?.[1];
   const canonical = document.querySelector('link[rel=canonical]')?.href || location.href;
@@ -54,7 +55,7 @@
         if ('exact' in element.dataset)
           element.textContent =
             (await (age < 864e5 && element.closest('.posts') ? clock : written)(time, language)) +
-            (near ? ' · ' + near.replaceAll(' ', '\u00a0') : '');
+            (near ? ` ${separator} ` + near.replaceAll(' ', '\u00a0') : '');
         else if (near) element.textContent = near;
       } catch {
         // A language that the browser does not know: the server's words stay.

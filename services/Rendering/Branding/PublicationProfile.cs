@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Localization;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
@@ -287,19 +288,9 @@ internal sealed class PublicationProfile
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>
     public UiStrings? FindStrings(string language)
     {
-        if (site.InterfaceText.Count > 0 && (FindOwnText(language) ?? FindOwnText(language.Split('-')[0])) is { } own)
-            return strings.GetOrAdd("own " + own, _ =>
-                UiStrings.Create(own, site.InterfaceText[own]) with
-                {
-                    Zone = Zone,
-                }
-            );
-        return UiStrings.Find(language) is { } found
-            ? strings.GetOrAdd(found.Language, _ => found with { Zone = Zone })
-            : null;
-
-        string? FindOwnText(string tag) =>
-            site.InterfaceText.Keys.FirstOrDefault(known => known.Equals(tag, StringComparison.OrdinalIgnoreCase));
+        if (site.GetTexts().FindLanguage(TextSet.Readers, language) is not { } found)
+            return null;
+        return strings.GetOrAdd(found, _ => new(site.GetReaderTexts(found)) { Zone = Zone });
     }
 
     /// <summary>Weight of a source, from -5 to 5.</summary>

@@ -27,6 +27,7 @@ internal sealed partial class SiteChangeListener(
                         or SiteRecordKinds.ModuleSettings
                         or SiteRecordKinds.Section
                         or SiteRecordKinds.Author
+                        or SiteRecordKinds.Language
             )
         )
             return Task.CompletedTask;

@@ -198,6 +198,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
         var name = context.Site.FindTier(id)?.Name ?? id ?? Strings.MonthlyDonation;
         return Component.Render(
             "member-tier",
+            Strings,
             new
             {
                 name,

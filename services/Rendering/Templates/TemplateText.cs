@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Broadsheet.Localization;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Site;
 using Fluid.Values;
@@ -14,6 +15,6 @@ internal static class TemplateText
 
     private static Dictionary<string, FluidValue> Create(UiStrings strings) =>
         ReaderText
-            .Keys.Where(key => key != ReaderText.Months)
+            .Keys.Where(key => key != TextRules.Months)
             .ToDictionary(ModelAccess.ToName, key => StringValue.Create(strings.Texts[key]));
 }

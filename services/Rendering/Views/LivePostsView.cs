@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
@@ -51,6 +52,7 @@ internal static class LivePostsView
             new
             {
                 list.IsEmpty,
+                NewPosts = JsonSerializer.Serialize(strings.Catalog.Export("newPosts"), JsonDefaults.Options),
                 list.IsFirstPage,
                 pinned,
                 older,

@@ -77,6 +77,7 @@ internal static class NotesView
             return SafeHtml.None;
         return Component.Render(
             "notes-link",
+            strings,
             new { Name = GetName(note.Kind, strings), Time = new TimeModel(note.Time, strings) }
         );
     }

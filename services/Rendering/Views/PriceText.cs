@@ -41,7 +41,7 @@ internal sealed class PriceText(UiStrings strings, string language)
         if (isTaxAdded)
             terms.Add(strings.PlusTax);
         return SafeHtml.If(terms.Count > 0 && tier.IsSold(), () =>
-            SafeHtml.Format($"<p class=\"small\">{string.Join(" · ", terms)}</p>")
+            SafeHtml.Format($"<p class=\"small\">{string.Join($" {strings.Texts["separator"]} ", terms)}</p>")
         );
     }
 

@@ -149,9 +149,7 @@ internal static class SearchView
     {
         if (found.WithAllWords is { } complete)
             return strings.FoundPartly.Replace("{count}", strings.FormatNumber(complete), StringComparison.Ordinal);
-        return found.Total == 1
-            ? strings.FoundOne
-            : strings.Found.Replace("{count}", strings.FormatNumber(found.Total), StringComparison.Ordinal);
+        return found.Total == 1 ? strings.FoundOne : strings.FormatCount("found", found.Total);
     }
 
     // The corrected query: its results are shown with the way back, or it is offered.

@@ -35,6 +35,9 @@ public static class SiteRecordKinds
     /// <summary>An uploaded version of a theme.</summary>
     public const string Theme = "theme";
 
+    /// <summary>An uploaded translation of the interface, by its BCP 47 tag.</summary>
+    public const string Language = "language";
+
     /// <summary>An uploaded font.</summary>
     public const string Font = "font";
 

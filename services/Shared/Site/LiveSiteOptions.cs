@@ -21,6 +21,7 @@ internal sealed partial class LiveSiteOptions(
         SiteRecordKinds.Settings,
         SiteRecordKinds.Section,
         SiteRecordKinds.Author,
+        SiteRecordKinds.Language,
     ];
 
     private readonly Lock gate = new();

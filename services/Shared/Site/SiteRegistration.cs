@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Localization;
 using Broadsheet.Site.Addresses;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -26,6 +27,11 @@ public static class SiteRegistration
                     records
                         .Find<StoredSettings>(SiteRecordKinds.Settings, StoredSettings.Key)
                         ?.ApplyTo(site, fixedSettings)
+            );
+        builder
+            .Services.AddOptions<SiteOptions>()
+            .Configure<SiteRecords>(
+                (site, records) => site.ReadLanguagePacks = () => records.List<LanguagePack>(SiteRecordKinds.Language)
             );
         builder.Services.AddAddresses();
         builder.Services.AddTaxonomy();

@@ -1,4 +1,5 @@
 using AngleSharp.Html.Parser;
+using Broadsheet.Localization;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Urls;
@@ -51,7 +52,7 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
         await CallAsync($"PATCH /api/articles/{first}", new { headline = "Corrected" });
         await ExpectAsync(".block h3", "Corrected");
         await CallAsync($"PATCH /api/articles/{first}", new { restrictedTo = "members" });
-        await site.ExpectTextAsync(front.State["path"]!, Site.ReaderText.GetDefaults("en")["membersOnly"]);
+        await site.ExpectTextAsync(front.State["path"]!, TextLibrary.BuiltIn.Open(TextSet.Readers)["membersOnly"]);
         await CallAsync($"PATCH /api/articles/{held}", new { embargo = (string?)null });
         await ExpectAsync(".block h3", "Held|Corrected");
         await CallAsync($"POST /api/articles/{first}/kill", new { reason = "Wrong" });

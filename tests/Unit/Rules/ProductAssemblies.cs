@@ -11,6 +11,7 @@ using Broadsheet.Gateway;
 using Broadsheet.Hosting;
 using Broadsheet.Imaging;
 using Broadsheet.Ingestion;
+using Broadsheet.Localization;
 using Broadsheet.Mail;
 using Broadsheet.Newsroom;
 using Broadsheet.Publication;
@@ -51,6 +52,7 @@ internal static class ProductAssemblies
         typeof(Fetcher).Assembly,
         typeof(IngestionService).Assembly,
         typeof(PublicationModule).Assembly,
+        typeof(TextCatalog).Assembly,
         typeof(SocialModule).Assembly,
         typeof(WebhooksModule).Assembly,
         typeof(AdminModule).Assembly,

@@ -28,7 +28,8 @@ public sealed class ProjectReferenceTests
                 + "OpenTelemetry.Extensions.Hosting OpenTelemetry.Instrumentation.AspNetCore "
                 + "OpenTelemetry.Instrumentation.Http OpenTelemetry.Instrumentation.Runtime"
         ),
-        ["services/Shared/Site"] = ("Contracts Hosting", ""),
+        ["services/Shared/Localization"] = ("Contracts", ""),
+        ["services/Shared/Site"] = ("Contracts Hosting Localization", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
         ["services/Shared/Web"] = ("Contracts", ""),
         ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", "Microsoft.AspNetCore.OpenApi"),
@@ -64,7 +65,7 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Transcoder"] = ("Clients Contracts Hosting", ""),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
-        ["deploy/Tool"] = ("Contracts Formats S3 Themes", "System.CommandLine"),
+        ["deploy/Tool"] = ("Contracts Formats Localization S3 Themes", "System.CommandLine"),
         ["deploy/AllInOne"] = (
             "Audience Gateway Ingestion Newsroom Rendering Search Storage Transcoder",
             "Microsoft.Extensions.Hosting.Systemd"

@@ -222,8 +222,8 @@ internal static class DraftsApi
             return new(
                 text[
                     "draft.error.field",
-                    PlainText.ToLine(unknown, MaxFieldName),
-                    string.Join(", ", DraftArticle.Fields)
+                    ("field", PlainText.ToLine(unknown, MaxFieldName)),
+                    ("fields", string.Join(", ", DraftArticle.Fields))
                 ]
             );
         // Skipping these could publish what must wait.

@@ -132,8 +132,8 @@ internal sealed class DraftChecker(
                 ? null
                 : text[
                     check.ReviewTag is null ? "publish.conflict" : "publish.newerItem",
-                    by,
-                    string.Join(", ", fields)
+                    ("who", by),
+                    ("fields", string.Join(", ", fields))
                 ],
             check.Conflicts.Contains("status")
                 ? text[check.Current!.IsWithdrawnBySource ? "publish.withdrawnBySource" : "publish.offSite", by]

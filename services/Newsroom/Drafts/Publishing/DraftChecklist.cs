@@ -78,9 +78,17 @@ internal static class DraftChecklist
         {
             var values = article[field] is JsonArray list ? [.. list] : new[] { article[field] };
             if (values.Length > count)
-                yield return new(text["check.tooMany", text["field." + field], count], field, true);
+                yield return new(
+                    text["check.tooMany", ("field", text["field." + field]), ("limit", count)],
+                    field,
+                    true
+                );
             else if (values.Any(value => DraftArticle.GetText(value)?.Length > length))
-                yield return new(text["check.tooLong", text["field." + field], length], field, true);
+                yield return new(
+                    text["check.tooLong", ("field", text["field." + field]), ("limit", length)],
+                    field,
+                    true
+                );
         }
     }
 

@@ -46,8 +46,8 @@ internal sealed partial class SiteChecklist(
             yield return new(
                 text[
                     "check.frontHeadline",
-                    id == FrontId.ForHome("") ? text["fronts.home"] : "/" + FrontId.GetAddress(id),
-                    headline
+                    ("front", id == FrontId.ForHome("") ? text["fronts.home"] : "/" + FrontId.GetAddress(id)),
+                    ("headline", headline)
                 ],
                 null,
                 false
@@ -59,7 +59,11 @@ internal sealed partial class SiteChecklist(
     {
         if (language == "und" || Translations.HasEdition(site.Value, language))
             return [];
-        var message = text["check.noEdition", Translations.Name(language), Translations.Name(site.Value.Language)];
+        var message = text[
+            "check.noEdition",
+            ("language", Translations.Name(language)),
+            ("edition", Translations.Name(site.Value.Language))
+        ];
         return [new(message, "language", false)];
     }
 
@@ -190,7 +194,11 @@ internal sealed partial class SiteChecklist(
             from file in files
             where !string.IsNullOrWhiteSpace(file.Rights)
             group file.FileName ?? file.Id by file.Rights into names
-            select new ChecklistItem(text["check.terms", string.Join(", ", names), names.Key], null, false);
+            select new ChecklistItem(
+                text["check.terms", ("name", string.Join(", ", names)), ("terms", names.Key)],
+                null,
+                false
+            );
         return files.Select(CheckRecording).OfType<ChecklistItem>().Concat(terms);
     }
 
@@ -202,7 +210,11 @@ internal sealed partial class SiteChecklist(
             return null;
         var message = RecordingState.Create(file, text).Message;
         return new(
-            text[isReady ? "check.recordingFault" : "check.notReady", file.FileName ?? file.Id, message],
+            text[
+                isReady ? "check.recordingFault" : "check.notReady",
+                ("name", file.FileName ?? file.Id),
+                ("reason", message)
+            ],
             null,
             false
         );

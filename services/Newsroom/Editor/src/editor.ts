@@ -46,7 +46,7 @@ async function openEditor(): Promise<void> {
   const toDownload = (file: Parameters<typeof createDownload>[0]): Download =>
     createDownload(file, start.siteUrl, view.state.doc.attrs['language']);
   const host: TextHost = {
-    t: (key, ...values) => t((start.draft.isPage && pageTexts[key]) || key, ...values),
+    t: (key, values) => t((start.draft.isPage && pageTexts[key]) || key, values),
     notify,
     accessLevel: document.querySelector<HTMLElement>('#access')?.dataset['default'],
     upload: uploadPicture,

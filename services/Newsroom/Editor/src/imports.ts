@@ -31,7 +31,8 @@ async function upload(form: HTMLFormElement): Promise<void> {
     return;
   }
   const showSent = (bytes: number) => {
-    showProgress(form, t("import.script.uploading", megabytes(bytes), megabytes(file.size)), bytes, file.size);
+    const label = t("import.script.uploading", { done: megabytes(bytes), total: megabytes(file.size) });
+    showProgress(form, label, bytes, file.size);
   };
   [problem.hidden, button.disabled] = [true, true];
   const sending = new XMLHttpRequest();
@@ -70,7 +71,8 @@ async function follow(id: string, state: string, form: HTMLElement): Promise<voi
     try {
       const status = await request<Status>("GET", `/imports/${id}`);
       if (status.state !== state) break;
-      showProgress(form, t("import.script.progress", status.progress, status.total), status.progress, status.total);
+      const label = t("import.script.progress", { done: status.progress, total: status.total });
+      showProgress(form, label, status.progress, status.total);
       showProblem(wait, status.error && t("import.script.waiting", status.error));
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;

@@ -1,6 +1,5 @@
-using System.Globalization;
+using Broadsheet.Localization;
 using Broadsheet.Mail;
-using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Site;
@@ -46,22 +45,16 @@ internal sealed class StaffMailComposer(IOptions<SiteOptions> site)
         return mail with { Text = $"{mail.Text}\n{where}{footer}\n" };
     }
 
-    private OutgoingMail Compose(string address, string? language, string kind, string url, string? actor = null) =>
-        new(
-            address,
-            Format(language, kind + ".subject", site.Value.Name, actor),
-            Format(language, kind + ".text", site.Value.Name, actor, url) + "\n"
-        )
-        {
-            IsForStaff = true,
-        };
-
-    private string Format(string? chosen, string key, params object?[] values)
+    private OutgoingMail Compose(string address, string? language, string kind, string url, string? actor = null)
     {
-        var language = new[] { chosen ?? "", site.Value.Language.Split('-')[0] }.FirstOrDefault(
-            UiText.Catalogues.ContainsKey,
-            "en"
-        );
-        return string.Format(CultureInfo.InvariantCulture, UiText.Catalogues[language]["staffMail." + key], values);
+        return new(address, Fill("subject"), Fill("text") + "\n") { IsForStaff = true };
+
+        string Fill(string part) =>
+            Open(language)[$"staffMail.{kind}.{part}", ("site", site.Value.Name), ("who", actor), ("url", url)];
     }
+
+    private string Format(string? language, string key, string value) => Open(language)["staffMail." + key, value];
+
+    private TextCatalog Open(string? language) =>
+        site.Value.GetTexts().Open(TextSet.Newsroom, language, site.Value.Language);
 }

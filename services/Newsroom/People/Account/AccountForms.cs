@@ -57,7 +57,7 @@ internal sealed class AccountForms(
         var name = form.GetText("name");
         if (fields.CheckName(name) is { } problem)
             return Reject(problem, name);
-        var language = UiText.Catalogues.Keys.FirstOrDefault(form.GetText("language").Equals);
+        var language = text.Languages.FirstOrDefault(form.GetText("language").Equals);
         await people.EditAsync(Person.Id, person => person with { Name = name, Language = language });
         return await FinishAsync("saved", name);
     }

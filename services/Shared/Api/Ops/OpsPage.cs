@@ -1,26 +1,15 @@
-using System.Globalization;
-using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Localization;
 
 namespace Broadsheet.Api.Ops;
 
 /// <summary>The setting of one operators' page, and the parts from which views are made. It reads nothing.</summary>
 public sealed record OpsPage(DateTimeOffset Now)
 {
-    /// <summary>The UI text by language and key, from the files <c>Text/ops.LANGUAGE.json</c>.</summary>
-    public static readonly IReadOnlyDictionary<string, Dictionary<string, string>> Catalogues = new Dictionary<
-        string,
-        Dictionary<string, string>
-    >
-    {
-        ["en"] = ReadCatalogue("en"),
-        ["fa"] = ReadCatalogue("fa"),
-    };
-
     /// <summary>The path below which the person sees the pages: <c>/ops</c> or <c>/newsroom</c>.</summary>
     public string Root { get; init; } = "/ops";
 
-    public string Language { get; init; } = "en";
+    public TextCatalog Catalog { get; init; } = TextLibrary.BuiltIn.Open(TextSet.Ops);
 
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
@@ -36,16 +25,12 @@ public sealed record OpsPage(DateTimeOffset Now)
     /// <summary>The rejected form, whose values the fields show again.</summary>
     public IFormCollection? Entered { get; init; }
 
-    private CultureInfo Culture => CultureInfo.GetCultureInfo(Language);
+    public string this[string key] => Catalog[key];
 
-    /// <summary>The text of a key, with values for <c>{0}</c>, <c>{1}</c> … <c>KEY.one</c> is the singular.</summary>
-    public string this[string key, params object?[] values] =>
-        string.Format(
-            Culture,
-            (values is [1 or 1L, ..] ? Catalogues[Language].GetValueOrDefault(key + ".one") : null)
-                ?? Catalogues[Language].GetValueOrDefault(key, key),
-            values
-        );
+    /// <summary>A text with one placeholder.</summary>
+    public string this[string key, object? value] => Catalog[key, value];
+
+    public string this[string key, params (string Name, object? Value)[] values] => Catalog[key, values];
 
     /// <summary>The title, a sentence below it, and the outcome of the last form.</summary>
     public SafeHtml Heading(string title, string about, SafeHtml above = default) =>
@@ -167,8 +152,12 @@ public sealed record OpsPage(DateTimeOffset Now)
         SafeHtml.If(text is not null, () => SafeHtml.Format($"""<p class="{style}" dir="auto">{text}</p>"""));
 
     /// <summary>A line of short facts, without those that are null.</summary>
-    public static SafeHtml Facts(params IEnumerable<string?> facts) =>
-        SafeHtml.Format($"""<p class="quiet">{SafeHtml.Join(facts.OfType<string>().Select(Isolate), " · ")}</p>""");
+    public SafeHtml Facts(params IEnumerable<string?> facts)
+    {
+        var separator = SafeHtml.Format($" {this["separator"]} ").ToString();
+        var line = SafeHtml.Join(facts.OfType<string>().Select(Isolate), separator);
+        return SafeHtml.Format($"""<p class="quiet">{line}</p>""");
+    }
 
     /// <summary>Named values side by side, without those that are null.</summary>
     public SafeHtml Figures(params (string Key, string? Value)[] figures) =>
@@ -198,25 +187,20 @@ public sealed record OpsPage(DateTimeOffset Now)
             return this["time.never"];
         var distance = (Now - moment).Duration();
         var duration =
-            distance.TotalSeconds < 60 ? this["time.seconds", distance.TotalSeconds]
-            : distance.TotalMinutes < 60 ? this["time.minutes", distance.TotalMinutes]
-            : distance.TotalHours < 48 ? this["time.hours", distance.TotalHours]
-            : this["time.days", distance.TotalDays];
+            distance.TotalSeconds < 60 ? this["time.seconds", (int)Math.Round(distance.TotalSeconds)]
+            : distance.TotalMinutes < 60 ? this["time.minutes", (int)Math.Round(distance.TotalMinutes)]
+            : distance.TotalHours < 48 ? this["time.hours", (int)Math.Round(distance.TotalHours)]
+            : this["time.days", (int)Math.Round(distance.TotalDays)];
         return this[moment > Now ? "time.in" : "time.ago", duration];
     }
 
     /// <summary>A day and a time in the publication's zone.</summary>
-    public string Date(DateTimeOffset time) => this["time.date", TimeZoneInfo.ConvertTime(time, Zone)];
+    public string Date(DateTimeOffset time) =>
+        Catalog.ConvertDigits(TimeZoneInfo.ConvertTime(time, Zone).ToString("d MMM yyyy, HH:mm", Catalog.Culture));
 
     private string? GetValue(string name, string? stored) =>
         Entered is not null && Entered.TryGetValue(name, out var entered) ? entered.ToString() : stored;
 
     private static SafeHtml Option(string value, string label, bool isSelected) =>
         SafeHtml.Format($"""<option value="{value}"{(isSelected ? " selected" : "")}>{label}</option>""");
-
-    private static Dictionary<string, string> ReadCatalogue(string language)
-    {
-        using var file = typeof(OpsPage).Assembly.GetManifestResourceStream($"ops.{language}.json")!;
-        return JsonSerializer.Deserialize<Dictionary<string, string>>(file)!;
-    }
 }

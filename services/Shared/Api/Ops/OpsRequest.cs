@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Contracts;
+using Broadsheet.Localization;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -33,12 +34,7 @@ public sealed class OpsRequest(HttpContext context)
         new(context.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
         {
             Root = IsFromNewsroom ? "/newsroom" : "/ops",
-            Language =
-                IsFromNewsroom
-                && context.Request.Headers.AcceptLanguage is [{ } language]
-                && OpsPage.Catalogues.ContainsKey(language)
-                    ? language
-                    : "en",
+            Catalog = Site.GetTexts().Open(TextSet.Ops, context.Request.ListLanguages()),
             Zone = Site.FindZone(),
             FormToken = (string?)context.Items[FormTokenItem],
         };
@@ -92,7 +88,9 @@ public sealed class OpsRequest(HttpContext context)
     {
         var query = context.Request.Query;
         var key = "done." + query["done"];
-        return OpsPage.Catalogues["en"].ContainsKey(key) ? Page[key, ReadNumber("count"), ReadNumber("other")] : null;
+        return Page.Catalog.Find(key) is not null
+            ? Page[key, ("count", ReadNumber("count")), ("known", ReadNumber("other"))]
+            : null;
 
         int ReadNumber(string name) => int.TryParse(query[name], CultureInfo.InvariantCulture, out var n) ? n : 0;
     }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Localization;
 using Broadsheet.Site;
 using Broadsheet.Site.Design;
 using Broadsheet.Themes;
@@ -51,4 +52,20 @@ public sealed class SettingsClient(IngestionClient api)
 
     public Task DownloadThemeAsync(HttpContext context, string id, Func<Problem, IResult> fail) =>
         api.DownloadAsync(context, $"/api/site/themes/{Uri.EscapeDataString(id)}/zip", fail);
+
+    public Task<Result<LanguageReport[]>> ListLanguagesAsync() =>
+        api.GetAsync<LanguageReport[]>($"/api/site/languages");
+
+    public Task<Result<byte[]>> DownloadLanguageAsync(string language) =>
+        api.GetAsync<byte[]>($"/api/site/languages/{language}");
+
+    public Task<Result<LanguageReport>> UploadLanguageAsync(string language, Stream file) =>
+        api.SendAsync<LanguageReport>(
+            HttpMethod.Put,
+            $"/api/site/languages/{language}",
+            IngestionClient.CreateContent(file, "application/json")
+        );
+
+    public Task<Problem?> DeleteLanguageAsync(string language) =>
+        api.ExecuteAsync(HttpMethod.Delete, $"/api/site/languages/{language}");
 }

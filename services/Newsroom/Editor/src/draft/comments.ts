@@ -112,7 +112,13 @@ export class Comments {
       { id: `comment-${thread.id}`, className: thread.isResolved ? 'resolved' : '' },
       thread.quote ? h('blockquote', { dir: 'auto' }, thread.quote) : '',
       ...[thread, ...replies].flatMap(({ author, time, text }) => [
-        h('p', { className: 'quiet' }, h('b', {}, h('bdi', {}, author)), ` · ${this.session.formatTime(time)}`),
+        h(
+          'p',
+          { className: 'quiet' },
+          h('b', {}, h('bdi', {}, author)),
+          ` ${t('separator')} `,
+          this.session.formatTime(time),
+        ),
         h('p', { dir: 'auto' }, text),
       ]),
       h(

@@ -51,7 +51,7 @@ export function offerMedia(id: string, form: HTMLFormElement): void {
       let done = 0;
       const work = async () => {
         for (let file = queue.pop(); file?.copy; file = queue.pop()) {
-          showProgress(form, t("import.script.files", done, total), done, total);
+          showProgress(form, t("import.script.files", { done, total }), done, total);
           await sendFile(`/newsroom/imports/${id}/media/${file.id}`, await file.copy.read());
           done++;
         }
@@ -94,7 +94,7 @@ async function listNeeded(id: string): Promise<NeededFile[]> {
 function showFound(files: (NeededFile & { copy: LocalFile | undefined })[]): void {
   const missing = files.filter((file) => !file.copy);
   const found = find("#import-found");
-  const text = t("import.script.found", files.length - missing.length, files.length);
+  const text = t("import.script.found", { done: files.length - missing.length, total: files.length });
   found.replaceChildren(h("p", { className: `notice ${missing.length > 0 ? "warn" : "good"}` }, text));
   if (missing.length === 0) return;
   const list = h("ul", { dir: "ltr" }, ...missing.slice(0, maxListed).map((file) => h("li", {}, file.url)));

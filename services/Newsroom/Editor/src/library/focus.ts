@@ -31,7 +31,7 @@ export function editFocus(): void {
   };
   const move = (x: number, y: number) => {
     [left.value, top.value] = [`${clamp(x, 100)}`, `${clamp(y, 100)}`];
-    find('#focus-status').textContent = t('media.focusAt', +left.value, +top.value);
+    find('#focus-status').textContent = t('media.focusAt', { left: +left.value, top: +top.value });
     show();
   };
 

@@ -93,7 +93,7 @@ function showCount(): void {
   const count = (selector: string) => document.querySelectorAll(`#uploads li${selector}`).length;
   const failures = count('[data-state=failed]');
   find('#uploads [role=status]').textContent = [
-    t('media.upload.count', count('[data-state=done]'), count('')),
+    t('media.upload.count', { done: count('[data-state=done]'), total: count('') }),
     ...(failures > 0 ? [t('media.upload.failures', failures)] : []),
   ].join(' ');
 }

@@ -1,3 +1,5 @@
+import type { TextValues } from '../page/text';
+
 /** A stored picture, with the words from its file or from the media library. */
 export interface StoredPicture {
   id: string;
@@ -65,8 +67,8 @@ export interface RecordingHost {
 
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */
 export interface TextHost {
-  /** The UI text of a key, with {0}, {1} and so on replaced. */
-  t(key: string, ...values: (string | number)[]): string;
+  /** The UI text of a key, with its placeholders replaced. */
+  t(key: string, values?: TextValues): string;
   upload(file: File): Promise<StoredPicture>;
   uploadDocument(file: File): Promise<Download>;
   /** Lets the user choose from the media library; none if they cancel. */

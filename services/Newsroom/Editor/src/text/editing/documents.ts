@@ -18,7 +18,10 @@ export function addDocuments(view: EditorView, host: TextHost, files: File[], po
   for (const file of view.editable ? files : []) {
     const upload = host
       .uploadDocument(file)
-      .catch((error: Error) => host.notify(host.t('text.uploadFailed', file.name, error.message)));
+      .catch((error: Error) => {
+        host.notify(host.t('text.uploadFailed', { name: file.name, reason: error.message }));
+        return undefined;
+      });
     void awaitAt(view, pos, host.t('text.uploading', file.name), upload, (download, at) => {
       if (download) insertLink(view, download, at, files.length > 1);
     });

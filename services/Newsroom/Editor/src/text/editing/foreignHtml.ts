@@ -14,7 +14,8 @@ export async function uploadInlinePictures(html: string, host: TextHost): Promis
       const bytes = Uint8Array.from(atob(data), sign => sign.charCodeAt(0));
       urls.set(data, `/media/${(await host.upload(new File([bytes], name, { type }))).id}`);
     } catch (error) {
-      host.notify(host.t('text.uploadFailed', name, error instanceof Error ? error.message : ''));
+      const reason = error instanceof Error ? error.message : '';
+      host.notify(host.t('text.uploadFailed', { name, reason }));
     }
   }
   return html.replace(inlinePicture, (whole, start: string, _, data: string) =>

@@ -37,7 +37,10 @@ function upload(view: EditorView, host: TextHost, recordings: RecordingHost, fil
   const button = createButton({ class: 'text-button' }, [host.t('text.cancelUpload')], () => cancellation.abort());
   const stored = recordings
     .upload(file, cancellation.signal, share => (bar.value = share))
-    .catch((error: Error) => void host.notify(host.t('text.uploadFailed', file.name, error.message)));
+    .catch((error: Error) => {
+      host.notify(host.t('text.uploadFailed', { name: file.name, reason: error.message }));
+      return undefined;
+    });
   const place = (recording: StoredRecording | undefined, at: number) => {
     if (recording) insertStored(view, recording, at);
   };

@@ -123,9 +123,10 @@ function upload(
         const stored = await host.upload(file);
         uploads.push(stored);
         if (stored.notice) notices.push(`${file.name}: ${stored.notice}`);
-        if (stored.rights) notices.push(host.t('text.pictureTerms', file.name, stored.rights));
+        if (stored.rights) notices.push(host.t('text.pictureTerms', { name: file.name, terms: stored.rights }));
       } catch (error) {
-        notices.push(host.t('text.uploadFailed', file.name, error instanceof Error ? error.message : ''));
+        const reason = error instanceof Error ? error.message : '';
+        notices.push(host.t('text.uploadFailed', { name: file.name, reason }));
       }
     }
     return uploads;

@@ -19,7 +19,7 @@ import { askForComment, askForEmbed, askForLink, askForListStart, askForMark, as
 export interface Entry {
   name: string;
   command: Command;
-  /** The value for {0} in its label. */
+  /** The value for the placeholder in its label. */
   subject?: string;
   icon?: Icon;
   /** Its Markdown shortcut or its keys. */

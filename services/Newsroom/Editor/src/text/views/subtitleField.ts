@@ -58,13 +58,14 @@ export function createSubtitleField(owner: Owner, recordings: RecordingHost) {
       const lines = unreadLines.slice(0, maxNamedLines).join(', ');
       notice.textContent = [
         host.t('text.subtitlesAdded', cues),
-        unreadLines.length > 0 ? host.t('text.subtitlesUnread', unreadLines.length, lines) : '',
+        unreadLines.length > 0 ? host.t('text.subtitlesUnread', { count: unreadLines.length, line: lines }) : '',
         codePage ? host.t('text.subtitlesCodePage', codePage) : '',
       ].join(' ');
       const isOther = (track: SubtitleTrack) => (track.language ?? getDefault()).toLowerCase() !== tag.toLowerCase();
       change(present => [...present.filter(isOther), { language: tag, text }]);
     } catch (error) {
-      notice.textContent = host.t('text.uploadFailed', name, error instanceof Error ? error.message : '');
+      const reason = error instanceof Error ? error.message : '';
+      notice.textContent = host.t('text.uploadFailed', { name, reason });
     }
   }
 

@@ -1,0 +1,108 @@
+using Broadsheet.Api;
+using Broadsheet.Contracts;
+using Broadsheet.Localization;
+
+namespace Broadsheet.Publication.Languages;
+
+/// <summary>
+/// The endpoints of uploaded translations. They are site records, so every process and backup has them.
+/// </summary>
+internal static class LanguagesApi
+{
+    private const string Kind = SiteRecordKinds.Language;
+    private const int MaxLanguages = 100;
+    private const int MaxNamedErrors = 20;
+
+    public static void MapLanguages(this RouteGroupBuilder api)
+    {
+        var group = api.MapGroup("/site/languages");
+        group.MapGet("", ListAsync).WithSummary("List the uploaded translations of the interface");
+        group
+            .MapGet("/{id}", DownloadAsync)
+            .WithSummary("Get the file to translate for a BCP 47 tag")
+            .Produces<Dictionary<string, Dictionary<string, string>>>()
+            .ProducesProblem(400);
+        group
+            .MapPut("/{id}", UploadAsync)
+            .Audit("translation.uploaded")
+            .WithSummary("Upload a translation, which replaces that language's earlier one")
+            .Accepts<Dictionary<string, Dictionary<string, string>>>("application/json")
+            .Produces<LanguageReport>()
+            .ProducesProblem(400);
+        group
+            .MapDelete("/{id}", DeleteAsync)
+            .Audit("translation.removed")
+            .WithSummary("Remove an uploaded translation")
+            .Produces(204)
+            .ProducesProblem(404);
+    }
+
+    private static async Task<List<LanguageReport>> ListAsync(SiteRecordStore store, CancellationToken cancellation) =>
+        [.. (await ReadAsync(store, cancellation)).Select(pack => new LanguageCheck(pack.Key, pack.Value).Report)];
+
+    private static async Task<IResult> DownloadAsync(string id, SiteRecordStore store, CancellationToken cancellation)
+    {
+        var language = LanguagePack.ParseLanguage(id);
+        if (!language.Ok)
+            return language.Problem.ToHttpResult();
+        var file = LanguageFile.Write(new(await ReadAsync(store, cancellation), []), language.Value);
+        return Results.File(file, "application/json", language.Value + ".json");
+    }
+
+    private static async Task<IResult> UploadAsync(
+        string id,
+        HttpRequest request,
+        SiteRecordStore store,
+        CancellationToken cancellation
+    )
+    {
+        var language = LanguagePack.ParseLanguage(id);
+        if (!language.Ok)
+            return language.Problem.ToHttpResult();
+        var file = (await RequestBody.ReadBytesAsync(request)).Then(LanguageFile.Read);
+        if (!file.Ok)
+            return file.Problem.ToHttpResult();
+        var check = new LanguageCheck(language.Value, file.Value);
+        if (FindProblem(check.Report, await ReadAsync(store, cancellation)) is { } problem)
+            return problem.ToHttpResult();
+        var saved = await store.ChangeAsync<LanguagePack>(Kind, language.Value, _ => check.Usable, null, cancellation);
+        return saved.Ok ? Results.Ok(check.Report) : saved.Problem.ToHttpResult();
+    }
+
+    private static async Task<IResult> DeleteAsync(string id, SiteRecordStore store, CancellationToken cancellation)
+    {
+        var language = LanguagePack.ParseLanguage(id).Value;
+        if (language is null || await store.FindAsync(Kind, language, cancellation) is null)
+            return new Problem(
+                "No translation was uploaded for this language.",
+                StatusCodes.Status404NotFound
+            ).ToHttpResult();
+        await store.ChangeAsync<LanguagePack>(Kind, language, _ => null, null, cancellation);
+        return Results.NoContent();
+    }
+
+    private static Problem? FindProblem(LanguageReport report, Dictionary<string, LanguagePack> stored)
+    {
+        if (report.Errors.Count > 0)
+            return new(
+                $"Nothing was saved. Texts to correct: {report.Errors.Count}.\n"
+                    + string.Join('\n', report.Errors.Take(MaxNamedErrors))
+            );
+        if (report is { Texts: 0, Unknown: [var key, ..] })
+            return new($"The file changes no text. Keys stand under readers, newsroom or ops, and {key} is unknown.");
+        if (report.Texts == 0)
+            return new("The file changes no text. Translate some, and upload it again.");
+        if (stored.Count >= MaxLanguages && !stored.ContainsKey(report.Language))
+            return new($"A site can have {MaxLanguages} uploaded translations. Remove one first.");
+        return null;
+    }
+
+    private static async Task<Dictionary<string, LanguagePack>> ReadAsync(
+        SiteRecordStore store,
+        CancellationToken cancellation
+    ) =>
+        (await store.ListAsync(Kind, "", MaxLanguages, cancellation)).ToDictionary(
+            record => record.Key,
+            record => record.Read<LanguagePack>()!
+        );
+}
