@@ -1,0 +1,81 @@
+using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Languages;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace Broadsheet.Tests.Browser;
+
+public sealed class NewsroomLanguageTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+{
+    [Theory, InlineData("de"), InlineData("ar")]
+    public async Task The_daily_pages_fit_a_phone_and_a_desktop(string language)
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", language: language);
+        var draft = await tab.Person.PostJsonAsync(
+            "/newsroom/api/drafts",
+            new { article = new { headline = "Fähre", body = "<p>Ja.</p>" } }
+        );
+        foreach (var width in new[] { 390, 1280 })
+        {
+            await tab.Page.SetViewportSizeAsync(width, 900);
+            foreach (var path in new[] { "", "comments", "settings", "sources", $"drafts/{draft["id"]}" })
+            {
+                await tab.Page.GotoAsync("/newsroom/" + path);
+                await Assertions.Expect(tab.Page.Locator("html")).ToHaveAttributeAsync("lang", language);
+                await tab.Page.AssertFitsAsync($"language-{language}-{path.Split('/')[0]}");
+            }
+            await tab.Page.Locator("#open-publish").ClickAsync();
+            await tab.Page.Locator("#publish form").WaitForAsync();
+            await tab.Page.AssertFitsAsync($"language-{language}-publish");
+        }
+    }
+
+    [Theory]
+    [InlineData("ar-EG", "zero one two few many many other")]
+    [InlineData("ru", "many one few few many one many")]
+    [InlineData("fr", "one one other other other other other")]
+    public async Task The_search_for_interface_text_counts_in_the_forms_of_its_language(string language, string forms)
+    {
+        int[] counts = [0, 1, 2, 3, 11, 21, 100];
+        var texts = forms.Split().Distinct().ToDictionary(form => "newsroom.find.count_" + form);
+        await ApiCall.SendAsync(browser.Site, $"PUT /api/site/languages/{language}", texts);
+        await browser.Site.SettleAsync();
+        await using var tab = await NewsroomPage.OpenAsync(
+            browser,
+            "administrator",
+            "/newsroom/settings/text",
+            390,
+            language: language
+        );
+        var fields = tab.Page.Locator("fieldset input");
+        foreach (var expected in counts.Zip(forms.Split()))
+        {
+            await fields.EvaluateAllAsync<object>(
+                "(all, count) => all.slice(0, count).forEach(one => one.value = 'xyzzy')",
+                expected.First
+            );
+            await tab.Page.Locator("#text-search").FillAsync("XYZZY");
+            await Assertions.Expect(tab.Page.Locator("#text-count")).ToHaveTextAsync(expected.Second);
+            await Assertions.Expect(tab.Page.Locator("fieldset input:visible")).ToHaveCountAsync(expected.First);
+        }
+        await tab.Page.AssertFitsAsync("language-search-" + language);
+    }
+
+    [Fact]
+    public async Task An_administrator_uploads_a_translation()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(
+            browser,
+            "administrator",
+            "/newsroom/settings/translations",
+            390
+        );
+        await tab.Page.Locator("#upload select").SelectOptionAsync("cy");
+        await tab.Page.GetByLabel("File (JSON)").SetInputFilesAsync(LanguageUploadTests.Welsh);
+        await tab.Page.Locator("#upload button").ClickAndWaitAsync();
+
+        await Assertions.Expect(tab.Page.GetByText("20 texts from the file")).ToBeVisibleAsync();
+        await tab.CheckAsync("language-upload");
+    }
+}
