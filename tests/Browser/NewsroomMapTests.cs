@@ -57,7 +57,7 @@ public sealed class NewsroomMapTests
         await page.Locator("[name=name]").FillAsync("Jürgen Weiß");
         await page.Locator("[name=email]").FillAsync("weiss@example.org");
         await page.Locator("[name=password]").FillAsync(NewsroomClient.Password);
-        await page.GetByLabel("Publication’s name").FillAsync("Talbote");
+        await page.GetByLabel("Name der Publikation").FillAsync("Talbote");
         await page.AssertAccessibleAsync("newsroom-map-first");
 
         await page.Locator("[name=write]").ClickAndWaitAsync();
@@ -67,9 +67,9 @@ public sealed class NewsroomMapTests
         await Expect(page.Locator("[name=language] :checked")).ToHaveTextAsync("Deutsch");
         await Expect(page.Locator("[name=timeZone]")).ToHaveValueAsync("Europe/Berlin");
         await page.Locator("[name=language]").SelectOptionAsync(new SelectOptionValue { Label = "français" });
-        await page.GetByText("Save and publish").ClickAndWaitAsync();
+        await page.GetByText("Speichern und live stellen").ClickAndWaitAsync();
         await page.AssertAccessibleAsync("newsroom-map-language");
-        await page.GetByText("Change to français").ClickAndWaitAsync();
-        await Expect(page.GetByText("Changed: 1")).ToBeVisibleAsync();
+        await page.GetByText("Auf français umstellen").ClickAndWaitAsync();
+        await Expect(page.GetByText("Geändert: 1")).ToBeVisibleAsync();
     }
 }
