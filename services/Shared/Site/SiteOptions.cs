@@ -2,7 +2,6 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Localization;
 using Broadsheet.Site.Addresses;
 using Broadsheet.Site.Design;
 using Broadsheet.Site.Members;
@@ -241,9 +240,6 @@ public sealed partial class SiteOptions : IValidatableObject
         settings.ApplyTo(copy, fixedSettings);
         return copy;
     }
-
-    internal Func<IReadOnlyDictionary<string, LanguagePack>> ReadLanguagePacks { get; set; } =
-        () => new Dictionary<string, LanguagePack>();
 
     /// <summary>Whether a text has the form of a BCP 47 tag.</summary>
     public static bool IsLanguageTag(string text) => Tag().IsMatch(text);

@@ -94,7 +94,7 @@ internal sealed class PostDesk(
         var hasToken = accounts.FindClient(account) is not null;
         var isDone = await posts.WakeAsync(target.GetPost(account), post =>
             PostOrders.ListActions(post, target.IsPublic, hasToken).Contains(action)
-                ? PostOrders.Apply(post, action, linked, time.Now())
+                ? PostOrders.Apply(post, action, linked, account, time.Now())
                 : null
         );
         return isDone ? null : NotNow;
@@ -109,7 +109,7 @@ internal sealed class PostDesk(
         )
             return NotNow;
         if (linked is null)
-            return new($"url: give the post's link, such as {account.Profile.Url}/123.");
+            return new($"url: give the link of a post in this channel, such as {account.Profile.Url}/123.");
         try
         {
             var isOwn = (await telegram.ReadTextAsync(linked)).Contains(

@@ -85,9 +85,9 @@ internal sealed class PostReporter(
                 null,
                 false
             ));
-        foreach (var account in story.Ok ? restored : [])
+        foreach (var account in story.Value is { State: ArticleStates.Killed, WasPublic: true } ? restored : [])
             await posts.WakeAsync(SocialPost.Create(id, account.Id), post =>
-                PostRules.Doubt(post, story.Value!, account)
+                PostRules.Doubt(post, story.Value!.Article, account)
             );
         return [];
     }

@@ -46,11 +46,11 @@ internal sealed class BlueskyClient(NetworkLogin login, NetworkTransport transpo
         FoundPost Find(JsonElement record)
         {
             var post = Describe(record, record.FindText("value.reply") is not null);
-            return new(
-                post,
-                record.GetTime("value.createdAt"),
-                [.. record.FindText("value.text")?.Split().Where(PostText.IsLink) ?? []]
-            );
+            var text = record.FindText("value.text") ?? "";
+            return new(post, record.GetTime("value.createdAt"), [.. text.Split().Where(PostText.IsLink)])
+            {
+                Text = text,
+            };
         }
     }
 

@@ -10,4 +10,7 @@ internal sealed record RemotePost(string Id, string Url) : ExtensibleRecord
 
     /// <summary>Mastodon's id of that picture, which an edit must name to keep it.</summary>
     public string? MediaId { get; init; }
+
+    /// <summary>A hash of its text, if it was found after a gap.</summary>
+    public string? TextHash { get; init; }
 }

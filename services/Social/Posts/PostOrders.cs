@@ -1,3 +1,4 @@
+using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;
 
 namespace Broadsheet.Social.Posts;
@@ -24,8 +25,16 @@ internal static class PostOrders
         return actions;
     }
 
-    public static SocialPost Apply(SocialPost post, SocialAction action, RemotePost? linked, DateTimeOffset now)
+    public static SocialPost Apply(
+        SocialPost post,
+        SocialAction action,
+        RemotePost? linked,
+        SocialAccount account,
+        DateTimeOffset now
+    )
     {
+        // After a restore, "not posted" may be wrong, and the editor has not been asked to look yet.
+        var isUnchecked = post is { State: SocialState.None, LastAbsent: null } && account.UnknownUntil is not null;
         post = post with { Error = null, Failures = 0 };
         return action switch
         {
@@ -33,7 +42,7 @@ internal static class PostOrders
             {
                 IsChosen = true,
                 IsEnded = false,
-                Ordered = now,
+                Ordered = isUnchecked ? null : now,
                 Queued = now,
             },
             SocialAction.Replace => post with { IsReplacing = true },

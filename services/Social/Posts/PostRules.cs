@@ -174,12 +174,11 @@ internal static class PostRules
     /// <summary>
     /// The record of a killed article that may have a post which a restore has lost; null if it cannot.
     /// </summary>
-    public static SocialPost? Doubt(SocialPost post, ArticleState story, SocialAccount account)
+    public static SocialPost? Doubt(SocialPost post, Article killed, SocialAccount account)
     {
         if (account.UnknownUntil is not { } end || post.MayExist || post.LastAbsent > end)
             return null;
-        var wasOut = story is { State: ArticleStates.Killed, WasPublic: true } && story.Article.FirstPublished <= end;
-        return wasOut ? End(post) with { Attempt = new(end, null) } : null;
+        return killed.FirstPublished <= end ? End(post) with { Attempt = new(end, null) } : null;
     }
 
     private static bool WasDueBy(DateTimeOffset? end, SocialPost post, ArticleState story)

@@ -84,7 +84,7 @@ internal sealed record SocialPost(string Id, string ArticleId, string AccountId)
     public DateTimeOffset? LastAbsent { get; init; }
 
     /// <summary>
-    /// The time of a post that another account got during a gap. An article that is sent again may have a new date.
+    /// The end of a gap in which another account got a post. An article that is sent again may have a new date.
     /// </summary>
     public DateTimeOffset? FoundElsewhere { get; init; }
 

@@ -104,6 +104,12 @@ internal sealed class ArticleFollower(
                 article.Status != ArticleStatus.Published
             );
 
+        foreach (var account in connected.Where(account => account.UnknownUntil is not null))
+        foreach (var killed in articles.Where(article => article.Kill is not null))
+            await posts.WakeAsync(SocialPost.Create(killed.Id, account.Id), post =>
+                PostRules.Doubt(post, killed, account)
+            );
+
         var candidates = articles.FindAll(article => !article.IsAsImported() && ListTakers(article).Any());
         var found = await timelines.ListAsync(candidates.Select(article => article.Id), stopping);
         foreach (var timeline in found.Value ?? throw new HttpRequestException(found.Problem!.Detail))

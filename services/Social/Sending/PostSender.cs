@@ -55,20 +55,22 @@ internal sealed class PostSender(
         {
             if (
                 FindArticleId(found) is not { } id
-                || !await posts.WakeAsync(SocialPost.Create(id, account.Id), post => Recover(post, found.Post))
+                || !await posts.WakeAsync(SocialPost.Create(id, account.Id), post => Recover(post, found))
             )
                 continue;
-            foreach (var channel in channels)
+            foreach (var channel in channels.Where(channel => channel.GapEnd is not null))
                 await posts.WakeAsync(SocialPost.Create(id, channel.Id), post =>
                     post with
                     {
-                        FoundElsewhere = found.Created,
+                        IsAutomatic = true,
+                        FoundElsewhere = channel.GapEnd,
                     }
                 );
         }
 
-        static SocialPost? Recover(SocialPost post, RemotePost remote)
+        static SocialPost? Recover(SocialPost post, FoundPost found)
         {
+            var remote = found.Post with { TextHash = found.Text is null ? null : SocialAccount.Hash(found.Text) };
             if (Knows(post, remote) || (remote.IsReply && post.Root is null))
                 return null;
             return PostRules.Adopt(post, remote, null) with { IsChosen = true, IsEnded = false, IsReplacing = false };
@@ -90,6 +92,22 @@ internal sealed class PostSender(
             return;
         var isShown = post.IsWanted && story?.State == ArticleStates.Published;
         var brief = isShown ? await sources.CreateBriefAsync(story!.Article, lease) : null;
+        // A post that was found after a restore needs no replacement if it has today's text.
+        if (
+            brief is not null
+            && post is { Shown: null, Remotes: [{ TextHash: { } hash }] }
+            && hash == SocialAccount.Hash(sources.ComposeText(post, account, brief))
+        )
+        {
+            var shown = PostFingerprint.Create(brief, post.Text);
+            await ChangeUnlessWokenAsync(post, known =>
+                PostRules.AddPicture(known, brief.PictureId) with
+                {
+                    Shown = shown,
+                }
+            );
+            return;
+        }
         var step = PostRules.Decide(
             post,
             account.Network,
@@ -147,6 +165,11 @@ internal sealed class PostSender(
         catch (NetworkException failure) when (failure.Fault != NetworkFault.Unknown)
         {
             await posts.ChangeAsync(post, known => PostRules.Forget(known, null, time.Now()));
+            throw;
+        }
+        catch (NetworkException) when (account.Network == SocialNetwork.Telegram)
+        {
+            await posts.ChangeAsync(post, known => known with { NeedsPerson = known.Attempt is not null });
             throw;
         }
     }

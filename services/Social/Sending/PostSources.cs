@@ -36,6 +36,9 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
         return false;
     }
 
+    public string ComposeText(SocialPost post, SocialAccount account, SocialBrief brief) =>
+        account.CreateWriter().Compose(brief, post.Text, account.GetLink(post.ArticleId, site.Value, brief));
+
     public async Task<OutgoingPost> ComposeAsync(
         SocialPost post,
         SocialAccount account,
@@ -50,7 +53,7 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
         if (Require(await rendering.ReadFileAsync(brief.IconPath, cancellation)) is { Length: > 0 } png)
             icon = new(brief.IconPath, png, "image/png", site.Value.Name);
         var link = account.GetLink(post.ArticleId, site.Value, brief);
-        return new(account.CreateWriter().Compose(brief, post.Text, link), link, brief, picture, icon);
+        return new(ComposeText(post, account, brief), link, brief, picture, icon);
     }
 
     private static T Require<T>(Result<T> result)

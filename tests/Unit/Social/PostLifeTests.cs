@@ -322,6 +322,28 @@ public sealed class PostLifeTests : IAsyncLifetime
         Assert.Contains("https://paper.example/", Find(Mastodon).Text);
     }
 
+    [Theory, InlineData("found"), InlineData("sent"), InlineData("killed")]
+    public async Task A_Telegram_post_that_a_restore_has_lost_comes_to_an_editors_attention(string occasion)
+    {
+        article = article with { FirstPublished = article.FirstPublished.AddDays(-9) };
+        await rig.StoreAsync(article);
+        var restore = await rig.BackUpAsync();
+        foreach (var network in occasion == "found" ? Networks : [Telegram])
+            await rig.OrderAsync(article.Id, network, SocialAction.Send);
+        await rig.RunAsync();
+        await restore();
+        await rig.RunAsync();
+        if (occasion == "sent")
+            await rig.OrderAsync(article.Id, Telegram, SocialAction.Send);
+        if (occasion == "killed")
+            rig.World.Store(article with { Kill = new() { Kind = KillKind.Legal } }, ArticleStates.Killed);
+        await rig.RunAsync();
+
+        var others = occasion == "found" ? SocialState.Posted : SocialState.None;
+        Assert.Equal([SocialState.Unknown, others, others], await ListStatesAsync());
+        Assert.Single(Telegram.Posts);
+    }
+
     [Fact]
     public async Task A_site_without_accounts_sends_no_request()
     {
