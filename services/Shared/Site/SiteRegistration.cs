@@ -1,7 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Localization;
 using Broadsheet.Site.Addresses;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -28,11 +27,7 @@ public static class SiteRegistration
                         .Find<StoredSettings>(SiteRecordKinds.Settings, StoredSettings.Key)
                         ?.ApplyTo(site, fixedSettings)
             );
-        builder
-            .Services.AddOptions<SiteOptions>()
-            .Configure<SiteRecords>(
-                (site, records) => site.ReadLanguagePacks = () => records.List<LanguagePack>(SiteRecordKinds.Language)
-            );
+        builder.Services.AddOptions<SiteOptions>().Configure<SiteRecords>(SiteTexts.UseRecords);
         builder.Services.AddAddresses();
         builder.Services.AddTaxonomy();
         return builder;

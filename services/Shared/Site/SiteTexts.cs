@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Localization;
 using Microsoft.AspNetCore.Http;
 
@@ -8,6 +10,7 @@ namespace Broadsheet.Site;
 public static class SiteTexts
 {
     private static readonly ConditionalWeakTable<SiteOptions, TextLibrary> Libraries = [];
+    private static readonly ConditionalWeakTable<SiteOptions, SiteRecords> Records = [];
 
     public static TextLibrary GetTexts(this SiteOptions site) =>
         Libraries.GetValue(site, static site =>
@@ -27,4 +30,10 @@ public static class SiteTexts
             .GetTypedHeaders()
             .AcceptLanguage.OrderByDescending(accepted => accepted.Quality ?? 1)
             .Select(accepted => accepted.Value.Value);
+
+    internal static void UseRecords(SiteOptions site, SiteRecords records) => Records.Add(site, records);
+
+    // Read on first use, because most services show no text.
+    private static IReadOnlyDictionary<string, LanguagePack> ReadLanguagePacks(this SiteOptions site) =>
+        Records.GetValue(site, _ => new()).List<LanguagePack>(SiteRecordKinds.Language);
 }

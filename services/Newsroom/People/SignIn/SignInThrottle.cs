@@ -34,7 +34,7 @@ internal sealed class SignInThrottle(DocumentCollection<AttemptCount> counts, Ui
             if (!mustWait)
                 continue;
             var wait = stored!.NotBefore - now;
-            return new(text["signIn.wait", Math.Ceiling(wait.TotalMinutes)], StatusCodes.Status429TooManyRequests);
+            return new(text["signIn.wait", (int)Math.Ceiling(wait.TotalMinutes)], StatusCodes.Status429TooManyRequests);
         }
         return null;
     }
