@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;
@@ -138,5 +139,5 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
 
     // The script has written the times by now. The hub sends a page that it meets later what was changed meanwhile.
     private static Task WaitForScriptAsync(IPage page) =>
-        Assertions.Expect(page.Locator(".about time").First).ToContainTextAsync("·");
+        Assertions.Expect(page.Locator(".about time").First).ToContainTextAsync(new Regex("[·|]"));
 }

@@ -116,7 +116,7 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await page.GotoAsync(url);
         await page.GetByText("افزودن یادداشت…").ClickAndWaitAsync();
         await tab.CheckAsync("article-fa");
-        await page.GetByLabel("تغییرهای نسخهٔ 2").ClickAndWaitAsync();
+        await page.GetByLabel("تغییرهای نسخهٔ ۲").ClickAndWaitAsync();
         await Expect(page.Locator("ins").First).ToContainTextAsync("پل بسته شد");
         await tab.CheckAsync("diff-fa");
 

@@ -199,7 +199,7 @@ public sealed class NewsroomLiveBlogTests(BrowserFixture browser) : IClassFixtur
         await Text.FillAsync(Markup);
         await title.FillAsync(new string('x', 501));
         await send.TapAsync();
-        await ExpectTextAsync("#composer [role=alert]", "500");
+        await ExpectTextAsync("#composer [role=alert]", "۵۰۰");
 
         await title.FillAsync(Markup);
         await page.Locator("#composer [type=file]").SetInputFilesAsync(MediaPageTests.CreatePhoto("Print only", 670));

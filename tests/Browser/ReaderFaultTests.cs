@@ -230,7 +230,7 @@ public sealed class ReaderFaultTests(BrowserFixture browser) : IClassFixture<Bro
             script: true
         );
         var time = page.Locator(".about time").First;
-        await Assertions.Expect(time).ToContainTextAsync("·");
+        await Assertions.Expect(time).ToContainTextAsync("|");
         Assert.DoesNotMatch("[0-9]", await time.InnerTextAsync());
         Assert.Matches("[٠-٩]", await time.InnerTextAsync());
         await page.Context.CloseAsync();
