@@ -106,7 +106,7 @@ internal sealed record SocialPost(string Id, string ArticleId, string AccountId)
     public int Version { get; init; }
 
     /// <summary>Grows when anyone but the sender changes the record, so that the sender looks again.</summary>
-    public int Revision { get; init; }
+    public int Wakes { get; init; }
 
     internal bool IsWanted => !IsEnded && (IsChosen ?? IsAutomatic);
 

@@ -59,7 +59,7 @@ internal sealed class SocialPostStore(DocumentCollection<SocialPost> records, Ti
             var isPendingRemoval = changed is { MayExist: true, Due: not null, Priority: PostPriority.Removal };
             if (isRemoval || isPendingRemoval || changed.IsEnded)
                 priority = PostPriority.Removal;
-            return WithState(changed with { Due = time.Now(), Priority = priority, Revision = changed.Revision + 1 });
+            return WithState(changed with { Due = time.Now(), Priority = priority, Wakes = changed.Wakes + 1 });
         }
     }
 

@@ -88,7 +88,7 @@ internal sealed class PostSender(
         var post = story is null
             ? listed
             : await ChangeUnlessWokenAsync(listed, known => PostRules.Observe(known, story, account, time.Now()));
-        if (post.Revision != listed.Revision)
+        if (post.Wakes != listed.Wakes)
             return;
         var isShown = post.IsWanted && story?.State == ArticleStates.Published;
         var brief = isShown ? await sources.CreateBriefAsync(story!.Article, lease) : null;
@@ -150,8 +150,7 @@ internal sealed class PostSender(
         var isBegun = false;
         await posts.ChangeAsync(post, known =>
         {
-            isBegun =
-                known.Revision == post.Revision && known.Attempt is null && known.Remotes.Count == post.Remotes.Count;
+            isBegun = known.Wakes == post.Wakes && known.Attempt is null && known.Remotes.Count == post.Remotes.Count;
             return isBegun ? PostRules.AddPicture(known, pictureId) with { Attempt = attempt, Key = key } : known;
         });
         if (!isBegun)
@@ -274,5 +273,5 @@ internal sealed class PostSender(
         ChangeUnlessWokenAsync(post, known => known with { Due = time.Now() + pause });
 
     private Task<SocialPost> ChangeUnlessWokenAsync(SocialPost post, Func<SocialPost, SocialPost> change) =>
-        posts.ChangeAsync(post, known => known.Revision == post.Revision ? change(known) : known);
+        posts.ChangeAsync(post, known => known.Wakes == post.Wakes ? change(known) : known);
 }
