@@ -48,5 +48,5 @@ public static class RequestBody
 
     /// <summary>The problem as an HTTP response (RFC 9457).</summary>
     public static Microsoft.AspNetCore.Http.HttpResults.ProblemHttpResult ToHttpResult(this Problem problem) =>
-        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.Extensions);
+        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.ListFields());
 }

@@ -15,10 +15,10 @@ public sealed class ModuleClient(
     IConfiguration configuration
 ) : ServiceClient(clients, time, nameof(ModuleClient), Unavailable)
 {
-    private static readonly Problem Unavailable = new(
+    private static readonly Problem Unavailable = new Problem(
         "The service is not responding.",
         StatusCodes.Status503ServiceUnavailable
-    );
+    ).WithCode("unavailable");
 
     public Task<Result<BackupContents>> ListPartsAsync(ModuleManifest service, CancellationToken cancellation) =>
         GetAsync<BackupContents>(GetUrl(service, service.BackupPath), cancellation);

@@ -107,7 +107,7 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
             status == StatusCodes.Status400BadRequest && response.Content.Headers.ContentLength == 0
                 ? new()
                 : (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
-        return new(problem.Detail ?? response.ReasonPhrase ?? "", status)
+        return ProblemFields.Read(problem.Detail ?? response.ReasonPhrase ?? "", status, problem.Extensions) with
         {
             Extensions = problem.Extensions.AsReadOnly(),
         };

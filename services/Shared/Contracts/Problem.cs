@@ -24,4 +24,34 @@ public sealed record Problem(string Detail, int Status = 400)
 
     /// <summary>Further fields of the response, for programs (RFC 9457, section 3.2).</summary>
     public IReadOnlyDictionary<string, object?>? Extensions { get; init; }
+
+    /// <summary>The stable name of a problem that a form can meet. Its text has the key <c>problem.CODE</c>.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>The values for the placeholders of that text.</summary>
+    public IReadOnlyDictionary<string, object?>? Arguments { get; init; }
+
+    /// <summary>The path of the field at fault, such as <c>menu[2].address</c>.</summary>
+    public string? Field { get; init; }
+
+    public Problem WithCode(string code, params (string Name, object? Value)[] arguments) =>
+        this with
+        {
+            Code = code,
+            Arguments = arguments is [] ? null : arguments.ToDictionary(),
+        };
+
+    /// <summary>Names the field at fault, or one that contains it.</summary>
+    public Problem At(string field) =>
+        this with
+        {
+            Field = Field is null or ['[', ..] ? field + Field : $"{field}.{Field}",
+        };
+
+    /// <summary>Names the entry of a list, in the detail too.</summary>
+    public Problem InEntry(int index) => Prefix($"number {index + 1}: ").At($"[{index}]");
+
+    public Problem Prefix(string words) => this with { Detail = words + Detail };
+
+    public override string ToString() => Detail;
 }

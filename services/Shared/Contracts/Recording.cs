@@ -10,19 +10,19 @@ public sealed record Recording : ExtensibleRecord
     public static readonly TimeSpan UploadTimeout = TimeSpan.FromHours(7);
 
     /// <summary>The answer to a larger file.</summary>
-    public static readonly Problem TooLarge = new(
+    public static readonly Problem TooLarge = new Problem(
         "The file is larger than 8 GB. Export it with a lower bit rate.",
         413
-    );
+    ).WithCode("tooLarge", ("megabytes", 8000));
 
     /// <summary>Largest document in bytes.</summary>
     public const long MaxDocumentBytes = 500L << 20;
 
     /// <summary>The answer to a larger document.</summary>
-    public static readonly Problem DocumentTooLarge = new(
+    public static readonly Problem DocumentTooLarge = new Problem(
         "The document is larger than 500 MB. Export it with smaller pictures, or split it.",
         413
-    );
+    ).WithCode("tooLarge", ("megabytes", 500));
 
     /// <summary>The media types of documents, by the extension of their files.</summary>
     public static readonly IReadOnlyDictionary<string, string> DocumentTypes = new Dictionary<string, string>

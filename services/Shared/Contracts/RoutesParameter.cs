@@ -16,6 +16,8 @@ public static class RoutesParameter
             .Where(line => line.TrimStart() is not ("" or ['#', ..]));
         return string.Join('\n', lines) is var kept && Uri.EscapeDataString(kept).Length <= MaxEncodedLength
             ? kept
-            : new Problem("routes: the text is too long. Give only its parts collections and taxonomies.");
+            : new Problem("routes: the text is too long. Give only its parts collections and taxonomies.")
+                .WithCode("import.routes")
+                .At("routes");
     }
 }

@@ -15,10 +15,10 @@ public sealed class AudienceClient(IHttpClientFactory clients, TimeProvider time
     /// <summary>The most entries of a list.</summary>
     public const int PageSize = 50;
 
-    internal static readonly Problem Unavailable = new(
+    internal static readonly Problem Unavailable = new Problem(
         "Audience, the service for newsletters and members, is not responding. Try again in a few seconds.",
         StatusCodes.Status503ServiceUnavailable
-    );
+    ).WithCode("unavailable");
 
     public Task<Result<AudienceOverview>> ReadOverviewAsync(bool hasCharts) =>
         GetAsync<AudienceOverview>($"{Root}/overview?hasCharts={hasCharts}", default);

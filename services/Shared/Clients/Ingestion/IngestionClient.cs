@@ -140,7 +140,8 @@ public sealed class IngestionClient(
         var json = content is [] ? "{}"u8 : content;
         if (response.IsSuccessStatusCode)
             return JsonSerializer.Deserialize<T>(json, JsonDefaults.Options)!;
-        var detail = JsonSerializer.Deserialize<ProblemDetails>(json, JsonDefaults.Options)?.Detail;
-        return new Problem(detail ?? identity.Explain(Unavailable).Detail, (int)response.StatusCode);
+        var problem = JsonSerializer.Deserialize<ProblemDetails>(json, JsonDefaults.Options);
+        var detail = problem?.Detail ?? identity.Explain(Unavailable).Detail;
+        return ProblemFields.Read(detail, (int)response.StatusCode, problem?.Extensions);
     }
 }

@@ -16,10 +16,10 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
     // Bridges a restart of Rendering.
     private const string RetryingClient = "rendering";
 
-    private static readonly Problem Unavailable = new(
+    private static readonly Problem Unavailable = new Problem(
         "Rendering is not responding. Try again in a few seconds.",
         StatusCodes.Status503ServiceUnavailable
-    );
+    ).WithCode("unavailable");
 
     private static readonly string[] PolicyHeaders =
     [

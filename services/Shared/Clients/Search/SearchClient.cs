@@ -12,10 +12,10 @@ public sealed class SearchClient(IHttpClientFactory clients, TimeProvider time)
     private static readonly TimeSpan RelatedTimeout = TimeSpan.FromMilliseconds(400);
     private static readonly TimeSpan ReaderTimeout = TimeSpan.FromSeconds(3);
 
-    private static readonly Problem Unavailable = new(
+    private static readonly Problem Unavailable = new Problem(
         "Search is not responding.",
         StatusCodes.Status503ServiceUnavailable
-    );
+    ).WithCode("unavailable");
 
     /// <summary>A page of the hits for some words, as they are spelt.</summary>
     public Task<Result<SearchResponse>> FindExactAsync(string words, int page, CancellationToken cancellation) =>

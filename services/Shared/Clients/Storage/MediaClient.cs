@@ -35,12 +35,12 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
             return new Problem(
                 "There is no such medium. POST /api/media takes pictures in and answers with their ids.",
                 StatusCodes.Status404NotFound
-            );
+            ).WithCode("picture.gone");
         if (response.StatusCode == HttpStatusCode.Gone)
             return new Problem(
                 "This picture has been taken down. It is not published again.",
                 StatusCodes.Status410Gone
-            );
+            ).WithCode("picture.gone");
         response.EnsureSuccessStatusCode();
         return (await response.Content.ReadFromJsonAsync<Medium>(JsonDefaults.Options, cancellation))!;
     }

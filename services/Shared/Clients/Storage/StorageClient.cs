@@ -13,10 +13,10 @@ public sealed class StorageClient(
     IIntake pending
 ) : ServiceClient(clients, time, nameof(StorageClient), Unreachable)
 {
-    public static readonly Problem Unreachable = new(
+    public static readonly Problem Unreachable = new Problem(
         "The article store cannot be reached. Try again in a moment.",
         StatusCodes.Status503ServiceUnavailable
-    );
+    ).WithCode("unavailable");
 
     /// <summary>The files of pictures and recordings.</summary>
     public MediaClient Media { get; } = new(clients, time);

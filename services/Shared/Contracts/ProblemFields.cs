@@ -1,0 +1,53 @@
+using System.Text.Json;
+
+namespace Broadsheet.Contracts;
+
+/// <summary>Carries a problem's code, arguments and field in a response (RFC 9457, section 3.2).</summary>
+public static class ProblemFields
+{
+    private const string Code = "code";
+    private const string Arguments = "arguments";
+    private const string Field = "field";
+
+    /// <summary>The fields of the response beside its detail and status.</summary>
+    public static Dictionary<string, object?> ListFields(this Problem problem)
+    {
+        var fields = problem.Extensions?.ToDictionary() ?? [];
+        if ((problem.Code ?? FindGeneralCode(problem.Status)) is { } code)
+            fields[Code] = code;
+        if (problem.Arguments is not null)
+            fields[Arguments] = problem.Arguments;
+        if (problem.Field is not null)
+            fields[Field] = problem.Field;
+        return fields;
+    }
+
+    /// <summary>The problem that another service has responded with.</summary>
+    public static Problem Read(string detail, int status, IDictionary<string, object?>? fields)
+    {
+        var known = fields?.ToDictionary() ?? [];
+        var arguments = known.GetValueOrDefault(Arguments) is JsonElement { ValueKind: JsonValueKind.Object } json
+            ? json.EnumerateObject().ToDictionary(one => one.Name, one => ReadArgument(one.Value))
+            : null;
+        return new(detail, status)
+        {
+            Code = known.GetValueOrDefault(Code)?.ToString() ?? FindGeneralCode(status),
+            Arguments = arguments,
+            Field = known.GetValueOrDefault(Field)?.ToString(),
+        };
+    }
+
+    private static string? FindGeneralCode(int status) =>
+        status switch
+        {
+            404 => "notFound",
+            412 => "outdated",
+            503 => "unavailable",
+            507 => "diskFull",
+            _ => null,
+        };
+
+    // A whole number chooses the plural form.
+    private static object? ReadArgument(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) ? number : value.ToString();
+}

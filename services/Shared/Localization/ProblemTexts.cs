@@ -1,0 +1,19 @@
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Localization;
+
+/// <summary>Words the problems of the services for staff.</summary>
+public static class ProblemTexts
+{
+    /// <summary>
+    /// Replaces the code with its text from the newsroom's catalogue. A problem without a known code keeps its words.
+    /// </summary>
+    public static Problem Translate(this TextCatalog catalog, Problem problem)
+    {
+        var key = "problem." + problem.Code;
+        if (catalog.Find(key) is null)
+            return problem;
+        var values = problem.Arguments?.Select(argument => (argument.Key, argument.Value)).ToArray() ?? [];
+        return problem with { Detail = catalog[key, values], Code = null, Arguments = null };
+    }
+}
