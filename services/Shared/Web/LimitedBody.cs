@@ -24,7 +24,7 @@ public static class LimitedBody
         var tooLarge = new Problem(
             $"The body is larger than {limit / 1_000_000} MB. {advice}",
             StatusCodes.Status413PayloadTooLarge
-        );
+        ).WithCode("tooLarge", ("megabytes", limit / 1_000_000));
         if (request.ContentLength > limit)
             return tooLarge;
         // Compressed bodies are refused: a small one can unpack to a huge one, and no client needs them.
@@ -47,11 +47,11 @@ public static class LimitedBody
         {
             return status == StatusCodes.Status413PayloadTooLarge
                 ? tooLarge
-                : new Problem("The body ended before it was complete. Send it again.", status);
+                : new Problem("The body ended before it was complete. Send it again.", status).WithCode("incomplete");
         }
         return content is null ? tooLarge
             : content.Length > 0 ? content
-            : new Problem("The body is empty. See /api/openapi.json for what to send.");
+            : new Problem("The body is empty. See /api/openapi.json for what to send.").WithCode("emptyFile");
     }
 
     /// <summary>

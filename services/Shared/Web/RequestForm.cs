@@ -26,11 +26,11 @@ public static class RequestForm
             return new Problem(
                 "The form has the wrong content type. Send it as application/x-www-form-urlencoded.",
                 StatusCodes.Status415UnsupportedMediaType
-            );
+            ).WithCode("incomplete");
         var tooLarge = new Problem(
             $"The form is larger than {limit.Bytes / 1024} KB. Shorten the text or choose a smaller file.",
             StatusCodes.Status413PayloadTooLarge
-        );
+        ).WithCode("formTooLarge", ("kilobytes", limit.Bytes / 1024));
         if (request.ContentLength > limit.Bytes)
             return tooLarge;
         if (request.HttpContext.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
@@ -51,12 +51,20 @@ public static class RequestForm
         {
             return status == StatusCodes.Status413PayloadTooLarge
                 ? tooLarge
-                : new Problem("The form ended before it was complete. Send it again.", status);
+                : new Problem("The form ended before it was complete. Send it again.", status).WithCode("incomplete");
         }
         catch (InvalidDataException)
         {
-            return new Problem("The form cannot be read. Reload the page and send it again.");
+            return new Problem("The form cannot be read. Reload the page and send it again.").WithCode("incomplete");
         }
+    }
+
+    /// <summary>The field of a problem. Input that is rejected without one is the form's file, if it has one.</summary>
+    public static string? FindField(HttpContext context, Problem problem)
+    {
+        var files = context.Features.Get<IFormFeature>()?.Form?.Files;
+        var isBadInput = problem.Status is 400 or 413 or 415 or 422;
+        return problem.Field ?? (isBadInput && files is [var file] ? file.Name : null);
     }
 
     private static bool IsMediaType(string? mediaType, string other) =>

@@ -157,16 +157,17 @@ public static partial class HtmlCleaner
         if (string.IsNullOrWhiteSpace(html))
             return new CleanBody("", null);
         if (html.Length > MaxMarkup)
-            return new Problem(
-                $"The body has {html.Length:N0} characters of markup; send at most {MaxMarkup:N0}.",
-                413
-            );
+            return new Problem($"The body has {html.Length:N0} characters of markup; send at most {MaxMarkup:N0}.", 413)
+                .WithCode("article.tooLong")
+                .At("body");
         var isMarkup = Tag().IsMatch(html);
         if (!isMarkup && html.AsSpan().Count('\n') > MaxLines)
             return new Problem(
                 $"The body has more than {MaxLines:N0} lines; send at most that many, or several articles.",
                 413
-            );
+            )
+                .WithCode("article.tooLong")
+                .At("body");
         var tree = Parse(isMarkup ? Unclosed().Replace(html, "$0</$1>") : TextParagraphs.ToHtml(html));
         if (!tree.Ok)
             return tree.Problem;
@@ -185,7 +186,9 @@ public static partial class HtmlCleaner
             return new Problem(
                 $"The body has {written.Length:N0} characters; send at most {MaxLength:N0}, or several articles.",
                 413
-            );
+            )
+                .WithCode("article.tooLong")
+                .At("body");
         return Sanitize(written) with
         {
             ForId = forId is null || forId == written ? null : Sanitize(forId),

@@ -204,10 +204,12 @@ internal static class HtmlLimits
 
     /// <summary>Refuses a text that is longer than any article.</summary>
     public static Problem TooLong =>
-        new(
+        new Problem(
             $"The body has more than {HtmlCleaner.MaxLength:N0} characters between two tags; send several articles.",
             413
-        );
+        )
+            .WithCode("article.tooLong")
+            .At("body");
 
     /// <summary>Refuses an element with too many others directly in it.</summary>
     public static Problem TooWide =>
