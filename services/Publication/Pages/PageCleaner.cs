@@ -35,12 +35,16 @@ internal sealed class PageCleaner(
     )
     {
         if (PlainText.ToLine(request.Title ?? current?.Title, MaxTitle * 2) is not { Length: <= MaxTitle } title)
-            return new Problem($"title: give the page's heading, of at most {MaxTitle} characters.");
+            return new Problem($"title: give the page's heading, of at most {MaxTitle} characters.")
+                .WithCode("article.headline", ("count", MaxTitle))
+                .At("title");
         var language = request.Language is { Length: > 0 } given
             ? LanguageTags.ToCanonical(given)
             : (request.Language is null ? current?.Language : null) ?? PageKeys.GetLanguage(key, site.Value);
         if (language is null)
-            return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.");
+            return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.")
+                .WithCode("language")
+                .At("language");
         var metadata = new ArticleDraft
         {
             MetaTitle = request.MetaTitle ?? current?.MetaTitle,
@@ -119,6 +123,8 @@ internal sealed class PageCleaner(
             .Then<Article>(text =>
                 text.Body.Length > MaxBody
                     ? new Problem($"body: give at most {MaxBody:N0} characters, or split the page.", 413)
+                        .WithCode("article.tooLong")
+                        .At("body")
                     : text with
                     {
                         // A picture that was deleted from the text must not become the lead.

@@ -28,14 +28,18 @@ internal static class PageKeys
                     .Select(segment => Slug.Create(segment, ArticleAddress.SlugLength))
                     .ToList();
         if (segments.Count is 0 or > MaxSegments || segments.Contains(""))
-            return new Problem($"path: give 1 to {MaxSegments} names with letters or digits, like about/team.");
+            return new Problem($"path: give 1 to {MaxSegments} names with letters or digits, like about/team.")
+                .WithCode("page.path", ("count", MaxSegments))
+                .At("path");
         if (FindEdition(segments[0], site) is null && language is not null && site.EditionFor(language) is { } own)
             segments.Insert(0, own.Segment);
         var first = FindEdition(segments[0], site) is null || segments.Count == 1 ? 0 : 1;
         if (IsReserved(segments[first]) || FindEdition(segments[first], site) is not null)
         {
             if (!evadesReserved)
-                return new Problem($"path: the site itself uses /{segments[first]}. Choose another path.", 409);
+                return new Problem($"path: the site itself uses /{segments[first]}. Choose another path.", 409)
+                    .WithCode("reservedPath", ("path", segments[first]))
+                    .At("path");
             segments[first] += "-page";
         }
         return string.Join('/', segments);

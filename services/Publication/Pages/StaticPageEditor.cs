@@ -106,7 +106,9 @@ internal sealed class StaticPageEditor(
             return merged.Problem;
         var target = (await ListAsync(sections, cancellation)).Pages.FirstOrDefault(page => page.Id == into);
         if (target is null || target.IsDraft || target.Path == merged.Value.Key)
-            return new Problem("into: give the id of another page that is published.", 409);
+            return new Problem("into: give the id of another page that is published.", 409)
+                .WithCode("unknownChoice")
+                .At("into");
         var changes = new List<string>();
         if (await RetireAsync(merged.Value, target.Path, changes) is { } conflict)
             return conflict;
@@ -200,16 +202,25 @@ internal sealed class StaticPageEditor(
     {
         var path = string.IsNullOrWhiteSpace(request.Path) ? oldKey ?? request.Title?.Replace('/', ' ') : request.Path;
         if (string.IsNullOrWhiteSpace(path))
-            return new Problem("title: give the page's heading.");
+            return new Problem("title: give the page's heading.").WithCode("required").At("title");
         if (path == oldKey)
             return path;
         var key = PageKeys.Create(path, request.Language, site.Value);
+        // Only the last name is respelt, because those before it may be a section's.
+        var start = path.TrimEnd('/').LastIndexOf('/') + 1;
+        if (key.Ok && await store.FindAsync(Kind, key.Value, cancellation) is null)
+        {
+            var language = request.Language ?? PageKeys.GetLanguage(key.Value, site.Value);
+            key = PageKeys.Create(path[..start] + Slug.Respell(path[start..], language), request.Language, site.Value);
+        }
         if (!key.Ok || key.Value == oldKey)
             return key;
         if (!PageKeys.IsWithin(sections, key.Value, site.Value))
             return DescribeRefusal(sections!);
         if (await store.FindAsync(Kind, key.Value, cancellation) is not null)
-            return new Problem($"path: there is a page at /{key.Value} already. Choose another path.", 409);
+            return new Problem($"path: there is a page at /{key.Value} already. Choose another path.", 409)
+                .WithCode("page.exists", ("path", key.Value))
+                .At("path");
         return await FindFileAsync(key.Value, cancellation) is { } fixedByFile ? fixedByFile : key;
     }
 
@@ -233,7 +244,10 @@ internal sealed class StaticPageEditor(
 
     private async Task<Problem?> FindFileAsync(string key, CancellationToken cancellation) =>
         (await probe.ListPageFilesAsync(cancellation))?.Exists(file => file.Path == key) == true
-            ? new($"The page at /{key} is fixed by a Markdown file in Site:Pages. Change or remove that file.", 409)
+            ? new Problem(
+                $"The page at /{key} is fixed by a Markdown file in Site:Pages. Change or remove that file.",
+                409
+            ).WithCode("page.fixed")
             : null;
 
     private async Task<List<StaticPageReport>> ListStoredAsync(CancellationToken cancellation)

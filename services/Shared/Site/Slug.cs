@@ -57,15 +57,17 @@ public static partial class Slug
         return StreamSafeText.Normalise(slug.ToString().Trim('-'), NormalizationForm.FormC);
     }
 
-    /// <summary>
-    /// The slug of a headline. German spells its umlauts out, because Schwüle and Schwule are different words.
-    /// </summary>
-    public static string Create(string text, int maxLength, string language)
+    /// <summary>The slug of a headline in a language.</summary>
+    public static string Create(string text, int maxLength, string language) =>
+        Create(Respell(text, language), maxLength);
+
+    /// <summary>Spells out the umlauts of German, in which Schwüle and Schwule are different words.</summary>
+    public static string Respell(string text, string language)
     {
         if (!language.Split('-')[0].Equals("de", StringComparison.OrdinalIgnoreCase))
-            return Create(text, maxLength);
+            return text;
         var letters = new StringBuilder(StreamSafeText.Normalise(text, NormalizationForm.FormC).ToLowerInvariant());
-        return Create(letters.Replace("ä", "ae").Replace("ö", "oe").Replace("ü", "ue").ToString(), maxLength);
+        return letters.Replace("ä", "ae").Replace("ö", "oe").Replace("ü", "ue").ToString();
     }
 
     private static string SpellOutSigns(string text) =>
