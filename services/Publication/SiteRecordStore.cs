@@ -107,7 +107,10 @@ internal sealed partial class SiteRecordStore(
             {
                 var row = CreateRow(kind, key, next, known);
                 if (row.Value?.Length > MaxLength && kind != SiteRecordKinds.File)
-                    problem = new($"This {kind} is larger than 4 MB. Make it smaller.", 413);
+                    problem = new Problem($"This {kind} is larger than 4 MB. Make it smaller.", 413).WithCode(
+                        "tooLarge",
+                        ("megabytes", 4)
+                    );
                 else
                     written = row;
             }

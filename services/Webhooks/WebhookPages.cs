@@ -24,7 +24,7 @@ internal static class WebhookPages
         var form = request.Form;
         // To the API, no types means the default ones. Here it means that every box was cleared.
         if (form["type"].Count == 0)
-            return await ListAsync(request, webhooks, new(request.Page["webhooks.noType"]));
+            return await ListAsync(request, webhooks, new Problem(request.Page["webhooks.noType"]).At("type"));
         var added = await webhooks.AddAsync(
             new()
             {
@@ -44,7 +44,7 @@ internal static class WebhookPages
         var typed = request.Form["since"].ToString();
         var since = WallTime.Parse(typed, request.Site.FindZone());
         if (since is null && typed is not "")
-            return await ShowAsync(id, request, webhooks, new(request.Page["webhooks.badTime"]));
+            return await ShowAsync(id, request, webhooks, new Problem(request.Page["webhooks.badTime"]).At("since"));
         var replay = new ReplayRequest { Since = since, All = request.Form["all"] == "yes" };
         var report = await webhooks.ReplayAsync(id, replay, request.Aborted);
         return report.Ok

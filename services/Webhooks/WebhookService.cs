@@ -22,13 +22,18 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
     public async Task<Result<WebhookReport>> FindAsync(string id, CancellationToken cancellation) =>
         await store.Subscribers.FindAsync(id, cancellation) is { Tag: Subscriber.WebhookTag } webhook
             ? WebhookReport.Create(webhook)
-            : new Problem("There is no such webhook; GET /api/webhooks lists them.", StatusCodes.Status404NotFound);
+            : new Problem(
+                "There is no such webhook; GET /api/webhooks lists them.",
+                StatusCodes.Status404NotFound
+            ).WithCode("notFound");
 
     /// <summary>Adds a webhook. Only this report has its secret.</summary>
     public async Task<Result<WebhookReport>> AddAsync(WebhookSettings settings, CancellationToken cancellation)
     {
         if (WebAddress.Resolve(settings.Address) is not { } address)
-            return new Problem("address: give the http or https address that takes the messages.");
+            return new Problem("address: give the http or https address that takes the messages.")
+                .WithCode("url")
+                .At("address");
         if (settings.Types?.Except(WebhookMessage.Types).FirstOrDefault() is { } unknown)
             return new Problem(
                 $"types: “{PlainText.Truncate(unknown, 40)}” is none of {string.Join(", ", WebhookMessage.Types)}."

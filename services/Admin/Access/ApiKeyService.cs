@@ -18,7 +18,7 @@ internal sealed partial class ApiKeyService(
     ILogger<ApiKeyService> logger
 )
 {
-    private const string ConfiguredKeyId = "settings";
+    public const string ConfiguredKeyId = "settings";
     private const int MaxKeys = 100;
     private const int MaxLabelLength = 100;
     private const int MaxSectionsLength = 1_000;
@@ -67,22 +67,32 @@ internal sealed partial class ApiKeyService(
     )
     {
         if (scopes is [] || scopes?.Except(KeyScope.All).Any() == true)
-            return new Problem($"scopes: choose at least one of {string.Join(", ", KeyScope.All)}, and no other word.");
+            return new Problem($"scopes: choose at least one of {string.Join(", ", KeyScope.All)}, and no other word.")
+                .WithCode("chooseOne")
+                .At("scopes");
         if (sections?.Sum(section => section?.Length + 1) > MaxSectionsLength)
-            return new Problem($"sections: give at most {MaxSectionsLength} characters in all.");
+            return new Problem($"sections: give at most {MaxSectionsLength} characters in all.")
+                .WithCode("tooLong", ("count", MaxSectionsLength))
+                .At("sections");
         var paths = sections
             ?.Select(section => SectionLimit.ToPath(SectionPathParser.Split(section ?? "")))
             .Distinct()
             .ToList();
         if (paths is [] || paths?.Any(path => path.Split('/').Contains("")) == true)
-            return new Problem("sections: name each section, like Sport or News / Local. Leave sections out for all.");
+            return new Problem("sections: name each section, like Sport or News / Local. Leave sections out for all.")
+                .WithCode("sections")
+                .At("sections");
         if (paths is not null)
         {
             scopes ??= [.. KeyScope.ForArticles];
             if (scopes.Contains(KeyScope.Operate))
-                return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.");
+                return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.")
+                    .WithCode("key.wholeSite", ("scope", KeyScope.Operate))
+                    .At("scopes");
             if (scopes.Intersect(KeyScope.SiteWide).FirstOrDefault() is { } wide)
-                return new Problem($"scopes: {wide} belong to no section. Leave out either {wide} or sections.");
+                return new Problem($"scopes: {wide} belong to no section. Leave out either {wide} or sections.")
+                    .WithCode("key.wholeSite", ("scope", wide))
+                    .At("scopes");
         }
         if (policy.FindProblem() is { } unknown)
             return unknown;
@@ -93,12 +103,17 @@ internal sealed partial class ApiKeyService(
                 return new Problem(
                     "scopes: a key with operate can create a key whose articles are not reviewed. "
                         + "Leave out either operate or the policy review-all."
-                );
+                )
+                    .WithCode("key.reviewed")
+                    .At("scopes");
         }
         if (label?.Length > MaxLabelLength)
-            return new Problem($"label: give at most {MaxLabelLength} characters.");
+            return new Problem($"label: give at most {MaxLabelLength} characters.")
+                .WithCode("tooLong", ("count", MaxLabelLength))
+                .At("label");
         if ((await store.ListAsync(cancellation)).Count >= MaxKeys)
-            return Conflict($"There are {MaxKeys} keys already: remove one that is not used any more.");
+            return Conflict($"There are {MaxKeys} keys already: remove one that is not used any more.")
+                .WithCode("limitReached", ("count", MaxKeys));
         var (key, stored) = ApiKeyRecord.Create(
             PlainText.ToLine(label, MaxLabelLength),
             time.Now(),
@@ -128,17 +143,19 @@ internal sealed partial class ApiKeyService(
     public async Task<Problem?> RemoveAsync(string id, CancellationToken cancellation)
     {
         if (id == ConfiguredKeyId && keys.HasConfiguredKey)
-            return Conflict("This key is from the settings: remove or change Ingestion:ApiKey and start again.");
+            return Conflict("This key is from the settings: remove or change Ingestion:ApiKey and start again.")
+                .WithCode("key.configured");
         if ((await store.ListAsync(cancellation)).FirstOrDefault(key => key.ShortId() == id) is not { } key)
             return new Problem(
                 $"There is no key {PlainText.Truncate(id, 40)}. GET /api/keys lists them all.",
                 StatusCodes.Status404NotFound
-            );
+            ).WithCode("notFound");
         if (!await store.RemoveAsync(key.Hash, evenTheLast: keys.HasConfiguredKey, cancellation))
             return Conflict(
-                "This is the last key with the scope operate, which creates keys: make another first, or set "
-                    + "Ingestion:ApiKey."
-            );
+                    "This is the last key with the scope operate, which creates keys: make another first, or set "
+                        + "Ingestion:ApiKey."
+                )
+                .WithCode("key.last");
         await sessions.RemoveOfKeyAsync(key.Hash, cancellation);
         Log.Removed(logger, id, key.Label);
         return null;

@@ -42,7 +42,7 @@ internal sealed class FailedMessageService(IFailedMessageStore store, IIntake ac
             return new Problem(
                 "This message is none of the site's events, so it cannot be sent again. Drop it.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("failed.foreign");
         await RetryAsync(known, cancellation);
         return new FailedCount(known.Count);
     }
@@ -121,8 +121,8 @@ internal sealed class FailedMessageService(IFailedMessageStore store, IIntake ac
     }
 
     private static Problem NotFound(string id) =>
-        new(
+        new Problem(
             $"There is no failed message or group {PlainText.Truncate(id, 40)}. GET /api/failed lists them all.",
             StatusCodes.Status404NotFound
-        );
+        ).WithCode("notFound");
 }

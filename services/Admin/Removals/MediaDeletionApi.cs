@@ -36,7 +36,11 @@ internal static class MediaDeletionApi
         // The erasure of no article deletes nothing, and tells which of the media the modules use.
         var used = await cleanup.DeleteRecordsAsync([], [id], cancellation);
         if (used.Value is not [])
-            return used.Problem ?? new("A draft, front, page or sponsor has this file.", StatusCodes.Status409Conflict);
+            return used.Problem
+                ?? new Problem(
+                    "A draft, front, page or sponsor has this file.",
+                    StatusCodes.Status409Conflict
+                ).WithCode("media.inUse");
         return await storage.Media.DeleteUnusedAsync(id, cancellation)
             ?? await cleanup.RemoveDeletedAsync([id], cancellation);
     }

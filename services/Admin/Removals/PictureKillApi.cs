@@ -38,7 +38,9 @@ internal static class PictureKillApi
             return new Problem(
                 $"An outage has interrupted the kill. {UnfinishedRemovals.Promise}",
                 StatusCodes.Status503ServiceUnavailable
-            ).ToHttpResult();
+            )
+                .WithCode("removal.pending")
+                .ToHttpResult();
         return await removals.ReadAsync(id, cancellation) is { } report
             ? TypedResults.Ok(report)
             : new Problem(

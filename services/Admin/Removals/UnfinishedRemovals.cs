@@ -25,7 +25,7 @@ internal sealed class UnfinishedRemovals(DocumentCollection<UnfinishedRemoval> r
             return problem;
         await records.SetAsync(removal, CancellationToken.None);
         hasAny = true;
-        return problem with { Detail = $"{problem.Detail} {Promise}" };
+        return problem.WithCode("removal.pending") with { Detail = $"{problem.Detail} {Promise}" };
     }
 
     public async Task<bool> ContainsAsync(string id, CancellationToken cancellation) =>

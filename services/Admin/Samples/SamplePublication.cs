@@ -77,7 +77,7 @@ internal sealed class SamplePublication(IConfiguration configuration)
                 $"The sample articles are removed, but the site cannot delete files in {folder}. "
                     + $"Delete these, then restart it: {string.Join(", ", Inspect().Files)}.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("site.samples", ("folder", folder), ("files", string.Join(", ", Inspect().Files)));
         }
         return report with { NeedsRestart = NeedsRestart };
     }

@@ -26,7 +26,9 @@ internal sealed class SubscriberDesk(
     // A yes from a faster clock could be repeated later, and overrule a no that the reader has given since.
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(5);
     private static readonly Problem Missing = new("There is no such subscriber.", StatusCodes.Status404NotFound);
-    private static readonly Problem BadAddress = new("email: give one address, like ada@example.org.");
+    private static readonly Problem BadAddress = new Problem("email: give one address, like ada@example.org.")
+        .WithCode("email")
+        .At("email");
 
     public async Task<Result<SubscriberPage>> ListAsync(string? newsletter, string? after, int limit)
     {

@@ -33,7 +33,9 @@ internal sealed class BanDesk(
         if (CheckReason(order.Reason) is { } unexplained)
             return unexplained;
         if (order.End <= time.Now())
-            return new Problem("end: give a time in the future, or leave it out for a ban without an end.");
+            return new Problem("end: give a time in the future, or leave it out for a ban without an end.")
+                .WithCode("timePassed")
+                .At("end");
         if (await FindKnownAsync(id) is not { } commenter)
             return Missing;
 

@@ -34,10 +34,10 @@ internal sealed class CommentDeleter(
         if (await comments.FindAsync(commentId, default) is not { AddressHash: { } hash })
             return new("There is no such imported comment with an address.", StatusCodes.Status404NotFound);
         if (await readers.FindAsync(hash, default) is { Email: not null })
-            return new(
+            return new Problem(
                 "This address is a subscriber's or a member's. Erase that person, which deletes these comments too.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("comment.knownAddress");
 
         await eraser.EraseAsync(new(PersonKind.Reader, hash, AccountId: ""));
         return null;

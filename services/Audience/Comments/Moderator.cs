@@ -63,18 +63,24 @@ internal sealed class Moderator(
     {
         var name = CommentText.CleanLine(input.Name) is [_, ..] given ? given : site.Value.Name;
         if (input.PersonId is null && CommentText.IsLonger(input.Name ?? "", CommentLimits.NameLength))
-            return new Problem($"name: give at most {CommentLimits.NameLength} characters.");
+            return new Problem($"name: give at most {CommentLimits.NameLength} characters.")
+                .WithCode("tooLong", ("count", CommentLimits.NameLength))
+                .At("name");
         var text = CommentText.Clean(input.Text);
         if (FormRefusal.CheckText(text, CommentLimits.CommentLength) is not null)
-            return new Problem($"text: give 1 to {CommentLimits.CommentLength:N0} characters.");
+            return new Problem($"text: give 1 to {CommentLimits.CommentLength:N0} characters.")
+                .WithCode("length", ("count", CommentLimits.CommentLength))
+                .At("text");
         var found = await reach.FindAsync(input.ArticleId ?? "", sections);
         if (found.Value is not { } article)
             return found.Problem!;
         if (!threads.IsOffered(article))
-            return Conflict("The article is off the site, or the settings give its section no comments.");
+            return Conflict("The article is off the site, or the settings give its section no comments.")
+                .WithCode("comment.notOffered");
         var answered = await threads.FindPublishedAsync(article, input.ReplyTo);
         if (input.ReplyTo is not null && answered is null)
-            return Conflict("Only a published comment of this article can be answered. Approve it first.");
+            return Conflict("Only a published comment of this article can be answered. Approve it first.")
+                .WithCode("comment.notPublished");
 
         var (id, _) = await RecordKeys.FindAsync(comments, input.PersonId ?? name, article.Id, input.ReplyTo, text);
         var written = new Comment
@@ -91,6 +97,7 @@ internal sealed class Moderator(
         var stored = await store.AddAsync(written.Begin(answered, hold: null, time.Now()));
         return stored.State == CommentState.Rejected
             ? Conflict("You have written this before, and it was rejected. Approve that comment instead.")
+                .WithCode("comment.rejected")
             : stored;
     }
 
@@ -144,7 +151,8 @@ internal sealed class Moderator(
     private async Task<Problem?> FeatureAsync(Comment comment, string articleId)
     {
         if (comment.State != CommentState.Published)
-            return Conflict("Only a published comment can be featured. Approve it first.");
+            return Conflict("Only a published comment can be featured. Approve it first.")
+                .WithCode("comment.notPublished");
         // Those that have left the site give up their places.
         var before = (await threads.FindAsync(articleId)).FeaturedIds;
         var shown = (await reader.ListFeaturedAsync(articleId)).Select(one => one.Id);

@@ -25,14 +25,16 @@ internal sealed class AttentionDesk(
     TimeProvider time
 )
 {
-    private static readonly Problem Settled = new(
+    private static readonly Problem Settled = new Problem(
         "This has been settled in the meantime.",
         StatusCodes.Status409Conflict
-    );
-    private static readonly Problem NoCustomer = new(
+    ).WithCode("outdated");
+    private static readonly Problem NoCustomer = new Problem(
         "Stripe has no such customer. Give an id like cus_123.",
         StatusCodes.Status404NotFound
-    );
+    )
+        .WithCode("stripe.customer")
+        .At("customer");
 
     public async Task<AttentionList> ListAsync(int skip)
     {
@@ -67,7 +69,7 @@ internal sealed class AttentionDesk(
         if (!atStripe.Ok)
             return atStripe.Problem;
         if (EmailAddress.Parse(address == "" ? atStripe.Value : address) is not { } email)
-            return new Problem("Give the member's e-mail address.");
+            return new Problem("Give the member's e-mail address.").WithCode("email").At("email");
         var member = await members.EnsureAsync(email, site.Value.Language);
         var former = await members.FindByCustomerAsync(customerId);
         var isTransfer = former is not null && former.Id != member.Id;

@@ -33,7 +33,7 @@ internal sealed class CorrectionDesk(
             return new Problem(
                 $"Nobody has got this article in the last {Recipient.Lifetime.Days} days.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("sending.nobody", ("count", Recipient.Lifetime.Days));
         var reports = new List<SendingReport>();
         foreach (var channel in sources.GroupBy(source => source.IsPush))
             if (await OrderAsync(order, channel.Key, channel.Min(source => source.Due)) is { } ordered)
@@ -41,7 +41,9 @@ internal sealed class CorrectionDesk(
         mail.Wake();
         push.Wake();
         return reports is []
-            ? new Problem("This correction has been sent already.", StatusCodes.Status409Conflict)
+            ? new Problem("This correction has been sent already.", StatusCodes.Status409Conflict).WithCode(
+                "sending.twice"
+            )
             : reports;
     }
 

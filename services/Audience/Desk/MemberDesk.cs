@@ -36,10 +36,13 @@ internal sealed class MemberDesk(
     public async Task<Result<MemberReport>> AddAsync(string address)
     {
         if (!site.Value.HasAccounts())
-            return new Problem("This site has no accounts. Create a tier first.", StatusCodes.Status409Conflict);
+            return new Problem(
+                "This site has no accounts. Create a tier first.",
+                StatusCodes.Status409Conflict
+            ).WithCode("member.noAccounts");
         return EmailAddress.Parse(address) is { } email
             ? await ReportAsync(members.EnsureAsync(email, site.Value.Language)!)
-            : new Problem("email: give an e-mail address like ada@example.org.");
+            : new Problem("email: give an e-mail address like ada@example.org.").WithCode("email").At("email");
     }
 
     public async Task<Result<MemberReport>> FindAsync(string id) =>
@@ -51,9 +54,11 @@ internal sealed class MemberDesk(
             return new Problem(
                 "There is no such tier. The site's settings list their ids.",
                 StatusCodes.Status404NotFound
-            );
+            )
+                .WithCode("unknownChoice")
+                .At("tier");
         if (grant.End <= time.Now())
-            return new Problem("end: give a time in the future, or revoke the grant.");
+            return new Problem("end: give a time in the future, or revoke the grant.").WithCode("timePassed").At("end");
         id = await members.ResolveIdAsync(id);
         return await ReportAsync(
             members.ChangeAsync(id, known => known.Grant(grant with { End = grant.End?.ToUniversalTime() }))
@@ -77,7 +82,7 @@ internal sealed class MemberDesk(
     public async Task<Result<MemberReport>> MoveAsync(string id, string address)
     {
         if (EmailAddress.Parse(address) is not { } email)
-            return new Problem("Give an e-mail address like ada@example.org.");
+            return new Problem("Give an e-mail address like ada@example.org.").WithCode("email").At("email");
         var member = await members.FindAsync(id);
         if (await members.FindReaderAsync(member) is not { } reader)
             return Unknown;
@@ -86,7 +91,9 @@ internal sealed class MemberDesk(
             : new Problem(
                 "This address has an account. Erase that one, or link the Stripe customer to it.",
                 StatusCodes.Status409Conflict
-            );
+            )
+                .WithCode("member.exists")
+                .At("email");
     }
 
     public async Task<Problem?> EraseAsync(string id)

@@ -49,7 +49,9 @@ internal sealed class MemberImporter(
                     time.Now()
                 ));
         if ((bounced.Problem?.Detail ?? (bounced.Value?.Rejected is [var first, ..] ? first : null)) is { } fault)
-            return new Problem($"The list of bounced addresses cannot be read. {fault}");
+            return new Problem($"The list of bounced addresses cannot be read. {fault}")
+                .WithCode("member.bounced")
+                .At("bounced");
         var known = await matcher.LoadAsync(list.Members);
         var hasReadAll = list.Rejected is [];
         var matches = new List<MemberRowMatcher.Match>();
@@ -95,12 +97,18 @@ internal sealed class MemberImporter(
     private Problem? FindObstacle(MemberImportOrder order, GhostMemberCsv list)
     {
         if (!site.Value.HasAccounts())
-            return new("This site has no accounts. Import Ghost's tiers first.", StatusCodes.Status409Conflict);
+            return new Problem(
+                "This site has no accounts. Import Ghost's tiers first.",
+                StatusCodes.Status409Conflict
+            ).WithCode("member.noAccounts");
         if (order.Newsletter is not null && site.Value.FindNewsletter(order.Newsletter) is null)
             return SendingDesk.UnknownNewsletter;
         return stripe.IsConfigured || list.Members.TrueForAll(row => row.Customers is [])
             ? null
-            : new("Some members pay through Stripe. Set Stripe__SecretKey first.", StatusCodes.Status409Conflict);
+            : new Problem(
+                "Some members pay through Stripe. Set Stripe__SecretKey first.",
+                StatusCodes.Status409Conflict
+            ).WithCode("stripe.needed");
     }
 
     // Returns the remarks.

@@ -114,7 +114,9 @@ internal static class NewsroomApi
         isFound ? Results.NoContent() : Results.Problem("There is no such reader.", statusCode: 404);
 
     public static IResult Respond(Problem? problem) =>
-        problem is null ? Results.NoContent() : Results.Problem(problem.Detail, statusCode: problem.Status);
+        problem is null
+            ? Results.NoContent()
+            : Results.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.ListFields());
 
     public static async Task<IResult> RespondAsync<T>(Task<Result<T>> pending)
         where T : class
@@ -122,6 +124,10 @@ internal static class NewsroomApi
         var result = await pending;
         return result.Ok
             ? Results.Ok(result.Value)
-            : Results.Problem(result.Problem.Detail, statusCode: result.Problem.Status);
+            : Results.Problem(
+                result.Problem.Detail,
+                statusCode: result.Problem.Status,
+                extensions: result.Problem.ListFields()
+            );
     }
 }

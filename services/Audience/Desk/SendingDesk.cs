@@ -59,7 +59,9 @@ internal sealed class SendingDesk(
         Sending? ordered = null;
         await sendings.UpsertAsync(sending.Id, known => (ordered = Renew(known, sending)) ?? known, default);
         if (ordered is null)
-            return new Problem("This newsletter has had this article already.", StatusCodes.Status409Conflict);
+            return new Problem("This newsletter has had this article already.", StatusCodes.Status409Conflict).WithCode(
+                "sending.twice"
+            );
         if (!ordered.IsImmediate)
             await follower.TryFollowAsync([ordered], default);
         mail.Wake();
@@ -110,13 +112,16 @@ internal sealed class SendingDesk(
                 return new Problem(
                     "No refused mail can be tried again. Suppressed readers must be allowed again first.",
                     StatusCodes.Status409Conflict
-                );
+                ).WithCode("sending.noRetry");
         }
         Sending? changed = null;
         await sendings.ChangeAsync(id, known => (changed = Apply(known, action)) ?? known, default);
         Wake();
         return changed is null
-            ? new Problem("The sending has changed meanwhile. Look at it again.", StatusCodes.Status409Conflict)
+            ? new Problem(
+                "The sending has changed meanwhile. Look at it again.",
+                StatusCodes.Status409Conflict
+            ).WithCode("outdated")
             : await store.ReportAsync(changed, default);
     }
 
@@ -139,7 +144,7 @@ internal sealed class SendingDesk(
             return new Problem(
                 "This mail was saved as files already. To send it, give Audience a relay with ConnectionStrings__Smtp.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("sending.noRelay");
 
         await recipients.RemoveAsync(Recipient.SelectSaved(sending.Id), default);
         var stored = await sendings.ChangeAsync(

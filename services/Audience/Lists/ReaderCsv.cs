@@ -40,10 +40,14 @@ internal sealed record ReaderCsv(string[] Names, List<(long Line, string[] Cells
     {
         var rows = ReadRows(text, FindDelimiter(text)).ToList();
         if (rows.Find(row => row.Cells is null) is { Line: > 0 } broken)
-            return new Problem($"Line {broken.Line} has a quotation mark out of place. Save the list as CSV again.");
+            return new Problem(
+                $"Line {broken.Line} has a quotation mark out of place. Save the list as CSV again."
+            ).WithCode("badLine", ("line", broken.Line));
         var first = rows.FindIndex(row => row.Cells!.Any(IsAddress));
         if (first < 0)
-            return new Problem("The file has no e-mail address. Upload a CSV file with one address in each row.");
+            return new Problem(
+                "The file has no e-mail address. Upload a CSV file with one address in each row."
+            ).WithCode("list.noAddress");
         // A title may stand above the header, and a mistyped address below it.
         var above = rows[..first];
         var headerAt = above.FindIndex(row => row.Cells!.Any(IsAddressName));

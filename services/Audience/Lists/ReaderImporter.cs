@@ -26,7 +26,9 @@ internal sealed class ReaderImporter(
     {
         var started = time.GetTimestamp();
         if (site.Value.FindNewsletter(order.Newsletter) is not { } newsletter)
-            return new Problem("There is no such newsletter. Create it first.", StatusCodes.Status404NotFound);
+            return new Problem("There is no such newsletter. Create it first.", StatusCodes.Status404NotFound)
+                .WithCode("unknownChoice")
+                .At("newsletter");
         var csv = ReaderCsv.Read(TextFile.Decode(order.File, site.Value.Language));
         if (!csv.Ok)
             return csv.Problem;

@@ -23,7 +23,9 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
     {
         var rows = ReaderCsv.ReadRows(text, ReaderCsv.FindDelimiter(text)).ToList();
         if (rows.Find(row => row.Cells is null) is { Line: > 0 } broken)
-            return new Problem($"Line {broken.Line} has a quotation mark out of place. Export the members again.");
+            return new Problem(
+                $"Line {broken.Line} has a quotation mark out of place. Export the members again."
+            ).WithCode("badLine", ("line", broken.Line));
         // A spreadsheet may put a title or its separator above the header.
         rows.RemoveRange(
             0,
@@ -33,7 +35,7 @@ internal sealed record GhostMemberCsv(List<GhostMember> Members, List<string> Re
         if (Columns.Except(header).FirstOrDefault() is { } missing)
             return new Problem(
                 $"The first row has no column {missing}. Upload the file that Ghost or Broadsheet exports."
-            );
+            ).WithCode("member.column", ("column", missing));
         var (list, seen) = (new GhostMemberCsv([], []), new HashSet<string>());
         foreach (var (line, cells) in rows.Skip(1))
         {

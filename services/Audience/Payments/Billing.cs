@@ -40,10 +40,10 @@ internal sealed partial class Billing(
     };
 
     public static Problem Unmatched { get; } =
-        new(
+        new Problem(
             "The member may have a subscription that would go on. Decide on it under Members, Needs attention.",
             StatusCodes.Status409Conflict
-        );
+        ).WithCode("member.subscription");
 
     public Task<Result<Member>> SyncAsync(string memberId, CancellationToken stopping) =>
         RunAsync<Member>(
@@ -198,10 +198,10 @@ internal sealed partial class Billing(
                 found.Kind == DiscrepancyKind.UnknownCustomer && member.ListSubscriptions(found.Customer).Any()
             )
         )
-            return new(
+            return new Problem(
                 "Stripe does not know this customer, so nothing can be cancelled. Check Stripe__SecretKey.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("stripe.otherAccount");
         return MemberAudit.HasUnmatchedPayment(member, time.Now()) ? Unmatched : null;
     }
 

@@ -76,7 +76,7 @@ internal sealed partial class StripeApi(
             return new Problem(
                 "This needs Stripe. Connect it at /newsroom/payments, or set Stripe__SecretKey.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("stripe.needed");
         if (Keys.SecretKey is null)
             return new Problem(MissingKey, StatusCodes.Status502BadGateway);
         using var timeout = new CancellationTokenSource(TimeLimit, time);
@@ -110,7 +110,7 @@ internal sealed partial class StripeApi(
             )
             {
                 RemoteStatus = (int?)(exception as StripeException)?.HttpStatusCode,
-            };
+            }.WithCode("stripe.failed", ("reason", reason));
         }
     }
 

@@ -54,12 +54,12 @@ internal sealed class StripeConnector(
             return new Problem("connection.locked");
         var key = order.Key == "" ? stripe.Keys.SecretKey ?? "" : order.Key;
         if (!HasForm(key, "sk_") && !HasForm(key, "rk_"))
-            return new Problem("payments.badKey");
+            return new Problem("payments.badKey").At("key");
         if (order.WebhookSecret != "" && !HasForm(order.WebhookSecret, "whsec_"))
-            return new Problem("payments.badSecret");
+            return new Problem("payments.badSecret").At("webhookSecret");
         // Test mode knows none of the real subscriptions, and sells memberships for a made-up card number.
         if (before.Mode == "live" && StripeKeys.GetMode(key) == "test")
-            return new Problem("payments.isLive");
+            return new Problem("payments.isLive").At("key");
 
         using var limit = new CancellationTokenSource(TimeLimit, time);
         var api = stripe.CreateClient(key).V1;
@@ -70,7 +70,7 @@ internal sealed class StripeConnector(
             fitsPayers = fitsPayers || await FitsPayersAsync(api.Subscriptions, limit.Token);
         });
         if (failure is StripeException { HttpStatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })
-            return new Problem("payments.rejected");
+            return new Problem("payments.rejected").At("key");
         if (failure is not null)
             return new Problem("payments.unreachable");
         if (!fitsPayers)

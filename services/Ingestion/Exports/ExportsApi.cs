@@ -41,7 +41,10 @@ internal static class ExportsApi
     private static async Task<IResult> DownloadAsync(string? partSize, HttpContext context, ExportDownload download)
     {
         if (ExportDownload.ParsePartSize(partSize) is not { } partBytes)
-            return new Problem($"partSize: give 1 to {ExportDownload.MaxPartSize} MB.").ToHttpResult();
+            return new Problem($"partSize: give 1 to {ExportDownload.MaxPartSize} MB.")
+                .WithCode("range", ("minimum", 1), ("maximum", ExportDownload.MaxPartSize))
+                .At("partSize")
+                .ToHttpResult();
         // Before the first byte, because a download that is stopped has also taken readers' addresses.
         await ApiAudit.RecordAsync(context.Request, Act, null);
         return (await download.SendAsync(context, partBytes))?.ToHttpResult() ?? Results.Empty;

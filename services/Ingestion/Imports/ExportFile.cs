@@ -36,14 +36,17 @@ internal static class ExportFile
         }
         catch (Exception exception) when (LimitedBody.GetAbortStatus(exception) is { } status)
         {
-            return new Problem("The upload ended before it was complete. Nothing was imported. Send it again.", status);
+            return new Problem(
+                "The upload ended before it was complete. Nothing was imported. Send it again.",
+                status
+            ).WithCode("incomplete");
         }
         catch (IOException exception) when (!cancellation.IsCancellationRequested)
         {
             return new Problem(
                 $"The export could not be held for reading ({exception.Message}). Free some disk space.",
                 StatusCodes.Status507InsufficientStorage
-            );
+            ).WithCode("diskFull");
         }
         finally
         {
@@ -89,7 +92,10 @@ internal static class ExportFile
     {
         file.Position = 0;
         if (await uploads.CopyAsync(id, Recording.MaxBytes, file, cancellation) is not null)
-            return new("The upload could not be read. Nothing was imported. Send the request again.", 503);
+            return new Problem(
+                "The upload could not be read. Nothing was imported. Send the request again.",
+                503
+            ).WithCode("incomplete");
         file.Position = 0;
         // If this fails, the upload expires.
         await uploads.DeleteAsync(id, cancellation);
@@ -128,16 +134,18 @@ internal static class ExportFile
         }
         catch (InvalidDataException)
         {
-            return new("The gzip file is damaged. Nothing was imported. Download it again.");
+            return new Problem("The gzip file is damaged. Nothing was imported. Download it again.").WithCode(
+                "damagedFile"
+            );
         }
     }
 
     public static Problem DescribeExcess(long limit) =>
-        new(
+        new Problem(
             $"The export is larger than {limit / 1e6:#,0.###} MB. Nothing was imported. Export it in parts, such as "
                 + "one for each year, or raise the setting Ingestion:LargestExport.",
             StatusCodes.Status413PayloadTooLarge
-        );
+        ).WithCode("import.tooLarge", ("megabytes", limit / 1e6));
 
     /// <summary>The system that wrote a file; null if it is no export. The stream is at its start afterwards.</summary>
     public static ArchiveFormat? Detect(Stream file)

@@ -105,7 +105,7 @@ internal sealed class ExportSpooler(
                 return new Problem(
                     "This is an export of this site, so its articles would be doubled. Nothing was imported. "
                         + "To bring earlier data back, use broadsheet restore."
-                );
+                ).WithCode("import.ownExport");
             if (await rendering.CheckFormerUrlsAsync(urls, order.Sections, lease.Token) is { } taken)
                 return taken;
             if (lease.Record.Batches == 0)

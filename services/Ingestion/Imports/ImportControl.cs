@@ -95,10 +95,12 @@ internal sealed class ImportControl(
                         )
                         .FirstOrDefault()
                         is { } other
-                        ? new(
+                        ? new Problem(
                             $"names: {PlainText.Truncate(other, 80)} holds no post of this import. "
                                 + "Its doubts list the names that do."
                         )
+                            .WithCode("unknownChoice")
+                            .At("names")
                     : null;
                 return problem is not null
                     ? known
@@ -125,7 +127,7 @@ internal sealed class ImportControl(
         worker.Wake();
         return job is null ? NotFound
             : job.Status.State == ArchiveImport.Cancelled ? job.Status
-            : new Problem("The import has already ended.", StatusCodes.Status409Conflict);
+            : new Problem("The import has already ended.", StatusCodes.Status409Conflict).WithCode("outdated");
     }
 
     /// <summary>The media files that a job after its dry run still needs.</summary>
@@ -166,8 +168,8 @@ internal sealed class ImportControl(
         };
 
     private static Problem DescribeNotReady(ImportJob job) =>
-        new(
+        new Problem(
             $"The state of the import is {job.Status.State}. This needs an import that is ready after its dry run.",
             StatusCodes.Status409Conflict
-        );
+        ).WithCode("outdated");
 }

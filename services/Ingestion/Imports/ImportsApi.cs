@@ -102,11 +102,21 @@ internal static class ImportsApi
         if (level is null)
             return null;
         if (format == ArchiveFormat.Ghost)
-            return new("restrictTo: leave it out. An export of Ghost names the readers of its posts.");
+            return new Problem("restrictTo: leave it out. An export of Ghost names the readers of its posts.")
+                .WithCode("import.option")
+                .At("restrictTo");
         var levels = await restrictions.ListLevelsAsync();
         if (levels is [])
-            return new("restrictTo: this site cannot restrict articles. Switch on accounts or add a tier first.");
-        return levels.Contains(level) ? null : new($"restrictTo: give one of {string.Join(", ", levels)}.");
+            return new Problem(
+                "restrictTo: this site cannot restrict articles. Switch on accounts or add a tier first."
+            )
+                .WithCode("member.noAccounts")
+                .At("restrictTo");
+        return levels.Contains(level)
+            ? null
+            : new Problem($"restrictTo: give one of {string.Join(", ", levels)}.")
+                .WithCode("unknownChoice")
+                .At("restrictTo");
     }
 
     private static CommentScope? ParseScope(string? comments) =>
@@ -127,11 +137,17 @@ internal static class ImportsApi
         (scope, format) switch
         {
             (null, _) => new("comments: give none, include or only."),
-            (CommentScope.None, ArchiveFormat.Disqus) => new(
+            (CommentScope.None, ArchiveFormat.Disqus) => new Problem(
                 "comments: an export of Disqus has only comments. Choose “only” to import them."
-            ),
+            )
+                .WithCode("import.onlyComments")
+                .At("comments"),
             (CommentScope.None, _) => null,
-            (_, ArchiveFormat.Ghost) => new("comments: leave it out. Comments are imported from WordPress and Disqus."),
+            (_, ArchiveFormat.Ghost) => new Problem(
+                "comments: leave it out. Comments are imported from WordPress and Disqus."
+            )
+                .WithCode("import.option")
+                .At("comments"),
             _ when reviewsAll => new(
                 "comments: everything from this key is reviewed, so it cannot import comments. Use another key.",
                 StatusCodes.Status403Forbidden
@@ -178,11 +194,17 @@ internal static class ImportsApi
         var permalinks = GhostRoutes.Parse(routes);
         var problem =
             format is null
-                ? new("This is no export of WordPress (XML), Ghost (JSON) or Disqus. If it is compressed, unpack it.")
+                ? new Problem(
+                    "This is no export of WordPress (XML), Ghost (JSON) or Disqus. If it is compressed, unpack it."
+                ).WithCode("import.format")
             : oldSite is null && !string.IsNullOrWhiteSpace(siteUrl)
-                ? new("siteUrl: give the old site's URL, like https://example.org.")
+                ? new Problem("siteUrl: give the old site's URL, like https://example.org.")
+                    .WithCode("url")
+                    .At("siteUrl")
             : format != ArchiveFormat.Ghost && !string.IsNullOrWhiteSpace(routes)
-                ? new("routes: leave it out. An export of WordPress has its permalinks.")
+                ? new Problem("routes: leave it out. An export of WordPress has its permalinks.")
+                    .WithCode("import.option")
+                    .At("routes")
             : permalinks.Problem;
         var level = PlainText.ToLine(restrictTo);
         problem ??= await CheckLevelAsync(level, format, restrictions);

@@ -56,7 +56,10 @@ internal sealed partial class AddressKeeper(
     public async Task<Result<AddressReport>> ConfirmMoveAsync(CancellationToken cancellation)
     {
         if (site.Value.IsCopy)
-            return new Problem("The setting Site__IsCopy makes this site a copy. Remove it and restart first.", 409);
+            return new Problem(
+                "The setting Site__IsCopy makes this site a copy. Remove it and restart first.",
+                409
+            ).WithCode("site.isCopy");
         // The same answer ends the hold that follows every restore.
         if (configuration.HasAudience() && await audience.ReleaseHoldAsync() is { } problem)
             return problem;

@@ -143,9 +143,13 @@ internal static class DesignApi
         if (await store.FindThemeAsync(id, cancellation) is not { } theme)
             return Missing.ToHttpResult();
         if (theme.UploadedAt is null)
-            return new Problem("This theme is part of Broadsheet, so it cannot be deleted.", 409).ToHttpResult();
+            return new Problem("This theme is part of Broadsheet, so it cannot be deleted.", 409)
+                .WithCode("theme.builtIn")
+                .ToHttpResult();
         if ((await settings.ReadAsync(cancellation)).Settings.Theme == id)
-            return new Problem("Readers see this theme. Activate another one first.", 409).ToHttpResult();
+            return new Problem("Readers see this theme. Activate another one first.", 409)
+                .WithCode("theme.active")
+                .ToHttpResult();
         await store.DeleteThemeAsync(theme);
         return TypedResults.NoContent();
     }

@@ -23,12 +23,16 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos, RenderingS
         var version = await store.FindThemeAsync(after.Theme!, cancellation);
         var theme = version?.Manifest;
         if (theme is null && after.Theme != before.Theme)
-            return new Problem("theme: there is no such theme. It may have been deleted; upload it again.");
+            return new Problem("theme: there is no such theme. It may have been deleted; upload it again.")
+                .WithCode("unknownChoice")
+                .At("theme");
         foreach (var font in after.Fonts!.Except(before.Fonts!))
             if (!await store.HasFontAsync(font.File, cancellation))
                 return new Problem(
                     "fonts: there is no such file. Upload it to /api/site/settings/fonts and give its id."
-                );
+                )
+                    .WithCode("unknownChoice")
+                    .At("fonts");
 
         var wanted = after
             .EditionLogos!.Select(logo => new NamedPicture($"editionLogos, {logo.Key}", logo.Value, IsNew: true))
@@ -39,7 +43,7 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos, RenderingS
             var isNew = before.ThemeSettings!.GetValueOrDefault(theme.Name)?.GetValueOrDefault(key) != value;
             var setting = theme.Settings.GetValueOrDefault(key);
             if (isNew && setting?.FindProblem(value) is { } problem)
-                return new Problem($"themeSettings, {key}: {problem}");
+                return problem.Prefix($"themeSettings, {key}: ").At($"themeSettings.{after.Theme}.{key}");
             if (setting?.Type == ThemeSettingType.Picture)
                 wanted.Add(new($"themeSettings, {key}", value, isNew));
         }
@@ -59,7 +63,7 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos, RenderingS
             else if (named.IsNew)
                 return new Problem(
                     $"{named.Field}: there is no such picture. Upload it to /api/site/settings/pictures first."
-                );
+                ).WithCode("unknownChoice");
         return pictures;
     }
 
@@ -82,7 +86,9 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos, RenderingS
             return templates.Problem;
         var report = await rendering.TryThemeAsync(new(version, templates.Value, values), cancellation);
         return report.Value?.Errors is [var error, ..]
-            ? new($"themeSettings: the theme fails with these values. {error}")
+            ? new Problem($"themeSettings: the theme fails with these values. {error}")
+                .WithCode("theme.fails", ("reason", error))
+                .At("themeSettings")
             : report.Problem;
     }
 

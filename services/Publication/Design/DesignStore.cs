@@ -30,7 +30,10 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
     {
         var version = package.Version with { UploadedAt = time.Now(), Warnings = warnings };
         if ((await ListUploadsAsync(cancellation)).Count(other => other.Id != version.Id) >= MaxThemes)
-            return new Problem($"A site keeps {MaxThemes} versions of themes. Delete some earlier ones first.", 409);
+            return new Problem(
+                $"A site keeps {MaxThemes} versions of themes. Delete some earlier ones first.",
+                409
+            ).WithCode("limitReached", ("count", MaxThemes));
         await Parallel.ForEachAsync(package.Files, cancellation, async (file, stopping) =>
             await AddAsync(SiteRecordKinds.File, version.Files[file.Key], file.Value, stopping)
         );
@@ -77,7 +80,7 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
             return new Problem(
                 "This is not a complete WOFF2, WOFF, TTF or OTF font. Unpack a zip or a collection first.",
                 415
-            );
+            ).WithCode("font.format");
         var font = new UploadedFont($"{ThemePackage.Hash(content)}.{extension}", content.Length);
         await AddAsync(SiteRecordKinds.File, font.Id, content, cancellation);
         await AddAsync(SiteRecordKinds.Font, font.Id, font, cancellation);

@@ -22,7 +22,9 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
         if (request.Blocks is null)
             return front.Blocks.ToList();
         if (request.Blocks.Count > Front.MaxBlocks)
-            return new Problem($"blocks: give at most {Front.MaxBlocks} blocks.");
+            return new Problem($"blocks: give at most {Front.MaxBlocks} blocks.")
+                .WithCode("tooMany", ("count", Front.MaxBlocks))
+                .At("blocks");
 
         var known = front.ListBlocks().ToList();
         var blocks = new List<FrontBlock>();
@@ -32,7 +34,7 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             if (block.Ok)
                 block = await FindArticlesAsync(block.Value, known, sections, cancellation);
             if (!block.Ok)
-                return block.Problem with { Detail = $"blocks[{index}].{block.Problem.Detail}" };
+                return block.Problem.Prefix($"blocks[{index}].").At($"blocks[{index}]");
             blocks.Add(block.Value);
         }
         return await CheckLayoutsAsync(blocks, front, cancellation);
@@ -54,33 +56,48 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             ArticleIds = [.. (sent.ArticleIds ?? []).Select(id => id ?? "")],
         };
         if (source is BlockSource.Signup or BlockSource.Sponsor && above.Exists(other => other.Source == source))
-            return new Problem("source: a page can have only one such block.");
+            return new Problem("source: a page can have only one such block.").WithCode("front.oneBlock");
         if (block.Title?.Length > FrontBlock.MaxLength)
-            return new Problem($"title: give at most {FrontBlock.MaxLength} characters.");
+            return new Problem($"title: give at most {FrontBlock.MaxLength} characters.")
+                .WithCode("tooLong", ("count", FrontBlock.MaxLength))
+                .At("title");
         if (block.Count is < 1 or > FrontBlock.MaxCount)
-            return new Problem($"count: give a number from 1 to {FrontBlock.MaxCount}.");
+            return new Problem($"count: give a number from 1 to {FrontBlock.MaxCount}.")
+                .WithCode("range", ("minimum", 1), ("maximum", FrontBlock.MaxCount))
+                .At("count");
         if (block.ArticleIds.Count > (source == BlockSource.Chosen ? FrontBlock.MaxCount : 0))
-            return new Problem($"articleIds: give at most {FrontBlock.MaxCount}, and only with the source chosen.");
+            return new Problem($"articleIds: give at most {FrontBlock.MaxCount}, and only with the source chosen.")
+                .WithCode("tooMany", ("count", FrontBlock.MaxCount))
+                .At("articleIds");
         var isKnown = known.Exists(other => other.Source == source && other.Name == block.Name);
         if (!isKnown && FindNameProblem(block) is { } problem)
-            return new Problem("name: " + problem);
+            return problem.Prefix("name: ").At("name");
         return block.FollowMoves(site.Value.GetTaxonomy());
     }
 
     // A section or topic need not exist yet: its block appears with its first story.
-    private string? FindNameProblem(FrontBlock block)
+    private Problem? FindNameProblem(FrontBlock block)
     {
         if (!block.NeedsName())
-            return block.Name is null ? null : "this source takes none.";
+            return block.Name is null ? null : new Problem("this source takes none.");
         var name = block.Name ?? "";
         return block.Source switch
         {
-            _ when name.Length > FrontBlock.MaxLength => $"give at most {FrontBlock.MaxLength} characters.",
-            BlockSource.Kind when !StoryKinds.All.Contains(name) => $"give one of {string.Join(", ", StoryKinds.All)}.",
-            BlockSource.Channel when !site.Value.Channels.Exists(one => one.Id == name) => "give a live channel's id.",
-            BlockSource.Section when name.Split('/').Any(part => Slug.Create(part) == "") =>
-                "give the section's path, such as news/local.",
-            BlockSource.Topic or BlockSource.Author when NameKey.Create(name) == "" => "give the topic or the author.",
+            _ when name.Length > FrontBlock.MaxLength => new Problem(
+                $"give at most {FrontBlock.MaxLength} characters."
+            ).WithCode("tooLong", ("count", FrontBlock.MaxLength)),
+            BlockSource.Kind when !StoryKinds.All.Contains(name) => new Problem(
+                $"give one of {string.Join(", ", StoryKinds.All)}."
+            ).WithCode("unknownChoice"),
+            BlockSource.Channel when !site.Value.Channels.Exists(one => one.Id == name) => new Problem(
+                "give a live channel's id."
+            ).WithCode("unknownChoice"),
+            BlockSource.Section when name.Split('/').Any(part => Slug.Create(part) == "") => new Problem(
+                "give the section's path, such as news/local."
+            ).WithCode("required"),
+            BlockSource.Topic or BlockSource.Author when NameKey.Create(name) == "" => new Problem(
+                "give the topic or the author."
+            ).WithCode("required"),
             _ => null,
         };
     }
@@ -123,6 +140,6 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
         if (index < 0)
             return blocks;
         var choices = string.Join(", ", offered.DefaultIfEmpty("none"));
-        return new Problem($"blocks[{index}].layout: the theme offers {choices}.");
+        return new Problem($"blocks[{index}].layout: the theme offers {choices}.").WithCode("unknownChoice");
     }
 }

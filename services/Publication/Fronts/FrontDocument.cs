@@ -92,17 +92,19 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
     {
         var planned = ListPlanned(now);
         if (at <= now)
-            return new Problem("at: this time has passed. Give a later one, or leave it out to launch now.");
+            return new Problem("at: this time has passed. Give a later one, or leave it out to launch now.")
+                .WithCode("timePassed")
+                .At("at");
         if (at is not null && planned.Count >= MaxPlanned)
             return new Problem(
                 $"A front has at most {MaxPlanned} scheduled launches. Cancel one first.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("front.launches");
         if (planned.Any(launch => launch.At == at))
             return new Problem(
                 "at: another launch is scheduled for this time. Cancel it first.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("front.launches");
         var live = FindLive(now);
         var history = Launches.Except(planned).Where(launch => launch != live).TakeLast(MaxHistory - 1);
         return this with
@@ -123,7 +125,8 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
             {
                 Launches = [.. Launches.Where(launch => launch.Number != number)],
             }
-            : Refuse(number, "The time of this launch has passed, so it cannot be cancelled. Undo it instead.");
+            : Refuse(number, "The time of this launch has passed, so it cannot be cancelled. Undo it instead.")
+                .WithCode("outdated");
 
     /// <summary>Gives readers the launch before the live one. The draft stays.</summary>
     public Result<FrontDocument> Undo(int number, DateTimeOffset now) =>
@@ -135,7 +138,8 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
                     .. Launches.Select(launch => launch.Number == number ? launch with { UndoneAt = now } : launch),
                 ],
             }
-            : Refuse(number, "Only the live launch can be undone, and this is not it. Read the front again.");
+            : Refuse(number, "Only the live launch can be undone, and this is not it. Read the front again.")
+                .WithCode("outdated");
 
     /// <summary>Changes the slots of all drafts and launches; null removes one. Unchanged, it returns itself.</summary>
     public FrontDocument Rewrite(Func<FrontSlot, FrontSlot?> change)

@@ -36,9 +36,11 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
         {
             var slot = await CheckAsync(one ?? new(), known, sections, cancellation);
             if (slot.Value?.ArticleId is { } id && slots.Exists(other => other.ArticleId == id))
-                slot = new Problem("articleId: an earlier slot has this article. Remove one of them.");
+                slot = new Problem("articleId: an earlier slot has this article. Remove one of them.").WithCode(
+                    "front.twice"
+                );
             if (!slot.Ok)
-                return slot.Problem with { Detail = $"slots[{index}].{slot.Problem.Detail}" };
+                return slot.Problem.Prefix($"slots[{index}].").At($"slots[{index}]");
             slots.Add(slot.Value);
         }
         // Backfill follows the last pin anyway.
@@ -74,10 +76,14 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
                 ? slot
                 : new Problem("articleId: give one. An automatic slot has no headline, picture or end.");
         if (slot.Headline?.Length > FrontSlot.MaxHeadline)
-            return new Problem($"headline: give at most {FrontSlot.MaxHeadline} characters.");
+            return new Problem($"headline: give at most {FrontSlot.MaxHeadline} characters.")
+                .WithCode("tooLong", ("count", FrontSlot.MaxHeadline))
+                .At("headline");
         var earlier = known.FindAll(other => other.ArticleId == slot.ArticleId);
         if (slot.Until <= time.Now() && !earlier.Exists(other => other.Until == slot.Until))
-            return new Problem("until: this time has passed. Give a later one, or leave it out.");
+            return new Problem("until: this time has passed. Give a later one, or leave it out.")
+                .WithCode("timePassed")
+                .At("until");
         if (earlier.Count == 0)
         {
             var article = await FindArticleAsync(slot.ArticleId, sections, cancellation);
@@ -103,7 +109,7 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
     /// <summary>An article that may be placed. One under embargo shows when its embargo ends.</summary>
     public async Task<Result<Article>> FindArticleAsync(string id, string? sections, CancellationToken cancellation)
     {
-        var missing = new Problem("there is no article with this id.");
+        var missing = new Problem("there is no article with this id.").WithCode("article.offSite");
         if (id.Length != IdLength || !id.All(char.IsAsciiLetterOrDigit))
             return missing;
         var found = await storage.FindSettledStateAsync(id, cancellation);
@@ -115,7 +121,10 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
             return missing;
         return state.State is ArticleStates.Published or ArticleStates.Embargoed
             ? state.Article
-            : new Problem("this article is off the site. Publish or revive it first.", StatusCodes.Status409Conflict);
+            : new Problem(
+                "this article is off the site. Publish or revive it first.",
+                StatusCodes.Status409Conflict
+            ).WithCode("article.offSite");
     }
 
     /// <summary>An uploaded picture that may be shown, with its size.</summary>
@@ -137,7 +146,9 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
                 Focus = medium.Focus,
             };
             return await IsWithdrawnAsync(picture, cancellation)
-                ? new Problem("this picture left the site with its article. Choose another one.")
+                ? new Problem("this picture left the site with its article. Choose another one.").WithCode(
+                    "picture.gone"
+                )
                 : picture;
         }
         catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))

@@ -84,16 +84,23 @@ internal static class LanguagesApi
     private static Problem? FindProblem(LanguageReport report, Dictionary<string, LanguagePack> stored)
     {
         if (report.Errors.Count > 0)
-            return new(
+            return new Problem(
                 $"Nothing was saved. Texts to correct: {report.Errors.Count}.\n"
                     + string.Join('\n', report.Errors.Take(MaxNamedErrors))
-            );
+            ).WithCode("translation.errors", ("errors", string.Join('\n', report.Errors.Take(MaxNamedErrors))));
         if (report is { Texts: 0, Unknown: [var key, ..] })
-            return new($"The file changes no text. Keys stand under readers, newsroom or ops, and {key} is unknown.");
+            return new Problem(
+                $"The file changes no text. Keys stand under readers, newsroom or ops, and {key} is unknown."
+            ).WithCode("translation.unknownKey", ("key", key));
         if (report.Texts == 0)
-            return new("The file changes no text. Translate some, and upload it again.");
+            return new Problem("The file changes no text. Translate some, and upload it again.").WithCode(
+                "translation.unchanged"
+            );
         if (stored.Count >= MaxLanguages && !stored.ContainsKey(report.Language))
-            return new($"A site can have {MaxLanguages} uploaded translations. Remove one first.");
+            return new Problem($"A site can have {MaxLanguages} uploaded translations. Remove one first.").WithCode(
+                "limitReached",
+                ("count", MaxLanguages)
+            );
         return null;
     }
 

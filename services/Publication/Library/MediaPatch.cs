@@ -57,7 +57,7 @@ internal sealed record MediaPatch
             ("rights", patch.Rights, MediaEntry.MaxText),
         ];
         return Array.Find(texts, text => text.Text?.Length > text.Limit) is ({ } name, _, var limit)
-            ? new Problem($"{name}: give at most {limit} characters.")
+            ? new Problem($"{name}: give at most {limit} characters.").WithCode("tooLong", ("count", limit)).At(name)
             : patch;
     }
 

@@ -22,7 +22,9 @@ internal sealed record MediaQuery(string Text, MediaKind? Kind, string? Filter, 
             .FirstOrDefault(one => string.Equals(one.ToString(), kindName, StringComparison.OrdinalIgnoreCase));
         var limit = DefaultLimit;
         if (text.Length > MaxText)
-            return new Problem($"q: give at most {MaxText} characters.");
+            return new Problem($"q: give at most {MaxText} characters.")
+                .WithCode("tooLong", ("count", MaxText))
+                .At("q");
         if (kindName is not null && kind is null)
             return new Problem("kind: give picture, video, audio or document.");
         if (filter is not (null or WithoutAlt or RightsEnding or RightsEnded))

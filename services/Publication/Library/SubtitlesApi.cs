@@ -34,7 +34,10 @@ internal static class SubtitlesApi
     )
     {
         if (language is not null && !SiteOptions.IsLanguageTag(language))
-            return new Problem("language: give a BCP 47 tag like en, fa or zh-Hant.").ToHttpResult();
+            return new Problem("language: give a BCP 47 tag like en, fa or zh-Hant.")
+                .WithCode("language")
+                .At("language")
+                .ToHttpResult();
         var file = await LimitedBody.ReadAsync(request, CaptionParser.MaxFileLength, "Split the video.");
         var read = file.Then(bytes =>
             CaptionImporter.Read(bytes, language ?? site.Value.Language, request.ContentType)

@@ -70,7 +70,9 @@ internal static class MirrorPages
             SafeHtml.Join([Isolate(mirror.Host), state], " "),
             [
                 page.Facts(mirror.Address, mirror.Since is { } since ? page["mirrors.since", page.Date(since)] : null),
-                Line(mirror.Problem, "failing"),
+                SafeHtml.If(mirror.Problem is not null, () =>
+                    SafeHtml.Format($"""<p class="failing" lang="en" dir="ltr">{mirror.Problem}</p>""")
+                ),
             ],
             mirror.On
                 ? page.Action($"mirrors/{mirror.Host}/off", "mirrors.off")

@@ -36,7 +36,12 @@ internal sealed class RedirectChains(SiteRecordStore store, RenderingProbe? prob
         {
             steps.Add(key);
             if (steps.Count > MaxSteps)
-                return new($"This would start a chain of over {MaxSteps} redirects. Give the last URL as target.", 409);
+                return new Problem(
+                    $"This would start a chain of over {MaxSteps} redirects. Give the last URL as target.",
+                    409
+                )
+                    .WithCode("redirect.chain")
+                    .At("to");
             target = null;
             foreach (var candidate in FormerUrl.ListCandidates(key))
             {
@@ -54,6 +59,8 @@ internal sealed class RedirectChains(SiteRecordStore store, RenderingProbe? prob
     private static Problem DescribeLoop(List<string> steps)
     {
         var named = steps.Count > MaxNamedSteps ? [.. steps[..3], "…", .. steps[^2..]] : steps;
-        return new($"This would be a redirect loop: {string.Join(" → ", named)}. Choose another target.", 409);
+        return new Problem($"This would be a redirect loop: {string.Join(" → ", named)}. Choose another target.", 409)
+            .WithCode("redirect.loop", ("urls", string.Join(" → ", named)))
+            .At("to");
     }
 }

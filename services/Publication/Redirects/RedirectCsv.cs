@@ -67,7 +67,7 @@ internal static class RedirectCsv
         {
             return new Problem(
                 $"Line {exception.LineNumber} has a stray or missing quotation mark. Nothing was imported."
-            );
+            ).WithCode("badLine", ("line", exception.LineNumber));
         }
         return new RedirectFile(rows, unknown) { IsReadByPosition = isReadByPosition };
     }

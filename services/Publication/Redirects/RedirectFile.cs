@@ -37,8 +37,11 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
         return file.Then<RedirectFile>(read =>
             read.Rules.Count switch
             {
-                0 => new Problem("The file has no redirects. Give lines like /old,/new,301."),
-                > MaxRules => new Problem($"The file has over {MaxRules:N0} redirects. Split it.", 413),
+                0 => new Problem("The file has no redirects. Give lines like /old,/new,301.").WithCode("redirect.file"),
+                > MaxRules => new Problem($"The file has over {MaxRules:N0} redirects. Split it.", 413).WithCode(
+                    "splitFile",
+                    ("count", MaxRules)
+                ),
                 _ => read,
             }
         );
@@ -70,7 +73,7 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
                     return new Problem(
                         $"The file has the key “{PlainText.Truncate(other, 60)}”. "
                             + "Ghost's redirects.yaml has only 301 and 302."
-                    );
+                    ).WithCode("redirect.file");
                 return new RedirectFile(
                     [
                         .. values
@@ -96,7 +99,9 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
                 new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip }
             );
             if (root.ValueKind != JsonValueKind.Array)
-                return new Problem("This JSON is no list like Ghost's redirects.json. From a plugin, export CSV.");
+                return new Problem(
+                    "This JSON is no list like Ghost's redirects.json. From a plugin, export CSV."
+                ).WithCode("redirect.file");
             return new RedirectFile(
                 [
                     .. root.EnumerateArray()
@@ -118,7 +123,7 @@ internal sealed record RedirectFile(IReadOnlyList<RedirectRequest> Rules, IReadO
         {
             return new Problem(
                 $"Line {(error as JsonException)?.LineNumber + 1} is not valid JSON. Nothing was imported."
-            );
+            ).WithCode("badLine", ("line", (error as JsonException)?.LineNumber + 1));
         }
 
         static string? Find(JsonElement rule, string name) =>

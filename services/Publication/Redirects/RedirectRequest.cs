@@ -38,15 +38,21 @@ internal sealed partial record RedirectRequest
             (isPattern ? from : FormerUrl.ToKey(from)) is not { Length: <= FormerUrl.MaxLength } key
             || key.Any(char.IsControl)
         )
-            return new Problem($"from: give a path like /old/page, of at most {FormerUrl.MaxLength:N0} characters.");
+            return new Problem($"from: give a path like /old/page, of at most {FormerUrl.MaxLength:N0} characters.")
+                .WithCode("redirect.from")
+                .At("from");
         if (!isPattern && (key == "/" || IsReserved(FormerUrl.Split(key).Path)))
-            return new Problem($"from: the site itself uses {key}, so a redirect there would never apply.", 409);
+            return new Problem($"from: the site itself uses {key}, so a redirect there would never apply.", 409)
+                .WithCode("reservedPath", ("path", key))
+                .At("from");
         if (ParseTarget(isPattern ? SeparateGroups(to) : to, site) is not { } target)
             return new Problem(
                 $"to: give a path like /news, or an http(s) URL, of at most {FormerUrl.MaxLength:N0} characters."
-            );
+            )
+                .WithCode("link")
+                .At("to");
         if (isPattern && new RedirectPattern(key).FindProblem(target) is { } problem)
-            return new Problem(problem);
+            return problem;
         // Pages are only read, so keeping the method makes no difference.
         return Status is null or 301 or 308 or 302 or 303 or 307
             ? new KeyedRule(key, new(target, Status is null or 301 or 308 ? 301 : 302))

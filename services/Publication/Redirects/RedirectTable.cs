@@ -16,10 +16,10 @@ internal sealed class RedirectTable(
     TimeProvider time
 ) : IDisposable
 {
-    public static readonly Problem TooManyPatterns = new(
+    public static readonly Problem TooManyPatterns = new Problem(
         $"A site can have {RedirectPattern.MaxCount:N0} patterns. Delete one first.",
         409
-    );
+    ).WithCode("limitReached", ("count", RedirectPattern.MaxCount));
 
     private const string Kind = SiteRecordKinds.Redirect;
     private const int ScanSize = 2_000;
@@ -167,7 +167,9 @@ internal sealed class RedirectTable(
             return parsed.Problem;
         var (key, rule) = parsed.Value;
         if (key != old?.Key && await chains.FindAsync(key, cancellation) is { } taken)
-            return new Problem($"{key} redirects to {taken.To} already. Change that redirect instead.", 409);
+            return new Problem($"{key} redirects to {taken.To} already. Change that redirect instead.", 409)
+                .WithCode("redirect.exists", ("target", taken.To))
+                .At("from");
         if (old is not null)
             chains.Assume(old.Key, null);
         if (await chains.CheckAsync(parsed.Value, cancellation) is { } loop)

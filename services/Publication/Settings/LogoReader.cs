@@ -38,13 +38,15 @@ internal static class LogoReader
         }
         catch (VipsException)
         {
-            return new Problem("The picture is damaged or incomplete. Export it again as SVG, PNG or JPEG.");
+            return new Problem("The picture is damaged or incomplete. Export it again as SVG, PNG or JPEG.").WithCode(
+                "damagedFile"
+            );
         }
         catch (XmlException exception)
         {
             return new Problem(
                 $"The file is not plain SVG (line {exception.LineNumber}). Export it again as plain SVG, or as PNG."
-            );
+            ).WithCode("logo.svg");
         }
     }
 
@@ -54,11 +56,13 @@ internal static class LogoReader
             return new Problem(
                 "The file is no picture of a supported format. Give an SVG, PNG, JPEG, WebP, AVIF or GIF.",
                 StatusCodes.Status415UnsupportedMediaType
-            );
+            ).WithCode("logo.format");
         VipsSetup.Prepare();
         using (var header = Raster.NewFromBuffer(PictureFormat.MakeLoadable(content)))
             if ((long)header.Width * header.Height > MaxPixels)
-                return new Problem($"The picture has more than {MaxPixels / 1_000_000} megapixels. Scale it down.");
+                return new Problem(
+                    $"The picture has more than {MaxPixels / 1_000_000} megapixels. Scale it down."
+                ).WithCode("picture.tooLarge", ("megapixels", MaxPixels / 1_000_000));
         using var sized = SrgbDecoder.Decode(content, MaxWidth, MaxHeight);
         using var pixels = sized.CopyMemory();
         var png = pixels.PngsaveBuffer(compression: 9, keep: Enums.ForeignKeep.None);
@@ -73,7 +77,7 @@ internal static class LogoReader
         if (content.Length > MaxServedBytes)
             return TooLarge(content);
         if (FindSvgProblem(content) is { } problem)
-            return new Problem(problem);
+            return new Problem(problem).WithCode("logo.svg");
         return VipsSetup.RunWithSvg(() =>
         {
             using var header = Raster.NewFromBuffer(content);
@@ -110,11 +114,11 @@ internal static class LogoReader
     }
 
     private static Problem TooLarge(byte[] content) =>
-        new(
+        new Problem(
             $"The picture takes {content.Length / 1024} KB and is on every page; use a simpler one of at most "
                 + $"{MaxServedBytes / 1024} KB.",
             StatusCodes.Status413PayloadTooLarge
-        );
+        ).WithCode("logo.size", ("kilobytes", MaxServedBytes / 1024));
 
     private static SitePicture Create(string mediaType, int width, int height, byte[] content) =>
         new(Convert.ToHexStringLower(SHA256.HashData(content), 0, 16), mediaType, width, height, content);

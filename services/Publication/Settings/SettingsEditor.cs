@@ -188,7 +188,9 @@ internal sealed class SettingsEditor(
             }
             : new Problem(
                 $"{missing}: there is no such picture. Upload it to /api/site/settings/pictures and give its id."
-            );
+            )
+                .WithCode("unknownChoice")
+                .At(missing);
 
         async Task<SitePicture?> FindPictureAsync(string? id) =>
             id is { Length: > 0 } ? await logos.FindAsync(id, keep, cancellation) : null;

@@ -68,14 +68,18 @@ internal sealed class SettingsRules(
                     $"{field}: {(source == PublicationFile.FileName ? source : "the " + source)} fixes this setting. "
                         + "Change it there, or remove it there and restart to change it here.",
                     StatusCodes.Status409Conflict
-                );
+                )
+                    .WithCode("settings.fixed")
+                    .At(field);
             else if (field == "analytics" && !hasNewsroomHost && (string?)value != "")
                 return new Problem(
                     "analytics: such a script could act as a signed-in editor. "
                         + "First give the newsroom a host name of its own, "
                         + "with the setting Site__NewsroomAddress.",
                     StatusCodes.Status409Conflict
-                );
+                )
+                    .WithCode("settings.analyticsHost")
+                    .At("analytics");
             else
                 next[field] = value.DeepClone();
         return Check(next.Deserialize<SiteSettings>(JsonDefaults.Options)!);
@@ -98,7 +102,7 @@ internal sealed class SettingsRules(
     /// <summary>The values, unless they are invalid in themselves or beside the configured ones.</summary>
     public Result<SiteSettings> Check(SiteSettings stored) =>
         SettingsValidator.FindProblem(fixedSettings.RemoveFrom(stored), GetEffective(stored)) is { } problem
-            ? new Problem(problem)
+            ? problem
             : stored;
 
     /// <summary>The differences between the values that apply with two stored ones.</summary>

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Design;
 using Broadsheet.Site.Members;
@@ -17,10 +18,10 @@ internal static class SettingsValidator
     // RFC 5646, section 4.4.1.
     private const int MaxLanguage = 35;
 
-    /// <summary>The first error message; null if all is valid.</summary>
+    /// <summary>The first problem; null if all is valid.</summary>
     /// <param name="own">The settings that editors have set.</param>
     /// <param name="effective">The same, completed with the configured ones.</param>
-    public static string? FindProblem(SiteSettings own, SiteSettings effective) =>
+    public static Problem? FindProblem(SiteSettings own, SiteSettings effective) =>
         Label("name", CheckName(own.Name))
         ?? Label("description", CheckText(own.Description, MaxSentence))
         ?? Label("language", own.Language is null ? null : CheckLanguage(own.Language))
@@ -43,103 +44,140 @@ internal static class SettingsValidator
         ?? CheckList("links", own.Links, CheckLink)
         ?? CheckList("profiles", own.Profiles, CheckLink)
         ?? CheckList("newsletters", own.Newsletters, _ => null)
-        ?? (NewsletterOptions.FindProblem(own.Newsletters ?? []) is { } problem ? $"newsletters, {problem}" : null)
+        ?? NewsletterOptions.FindProblem(own.Newsletters ?? [])?.Prefix("newsletters, ").At("newsletters")
         ?? CheckList("channels", own.Channels, _ => null)
-        ?? (ChannelOptions.FindProblem(own.Channels ?? []) is { } invalid ? $"channels, {invalid}" : null)
+        ?? ChannelOptions.FindProblem(own.Channels ?? [])?.Prefix("channels, ").At("channels")
         ?? CheckList("tiers", own.Tiers, _ => null)
-        ?? (TierOptions.FindProblem(own.Tiers ?? []) is { } fault ? $"tiers, {fault}" : null)
+        ?? TierOptions.FindProblem(own.Tiers ?? [])?.Prefix("tiers, ").At("tiers")
         ?? Label(
             "donationCurrency",
             own.DonationCurrency is null or "" || Money.IsCurrency(own.DonationCurrency) ? null : Money.CurrencyAdvice
         )
-        ?? Label("tax", Enum.IsDefined(own.Tax ?? TaxMode.None) ? null : "give None, Inclusive or Exclusive.")
+        ?? Label(
+            "tax",
+            Enum.IsDefined(own.Tax ?? TaxMode.None) ? null : new Problem("give None, Inclusive or Exclusive.")
+        )
         ?? CheckList("editions", own.Editions, CheckEdition)
         ?? Label("editions", CheckDistinct(effective));
 
-    private static string? Label(string field, string? problem) => problem is null ? null : $"{field}: {problem}";
+    private static Problem? Label(string field, Problem? problem) => problem?.Prefix(field + ": ").At(field);
 
-    private static string? CheckText(string? text, int limit, bool hasLines = false) =>
+    private static Problem? CheckText(string? text, int limit, bool hasLines = false) =>
         text is null ? null
-        : text.Length > limit ? $"the text has {text.Length} characters; shorten it to {limit}."
+        : text.Length > limit
+            ? new Problem($"the text has {text.Length} characters; shorten it to {limit}.").WithCode(
+                "tooLong",
+                ("count", limit)
+            )
         : text.Any(sign => char.IsControl(sign) && !(hasLines && sign is '\n' or '\r' or '\t'))
-            ? $"remove the {(hasLines ? "" : "line break or ")}control character from the text."
+            ? new Problem($"remove the {(hasLines ? "" : "line break or ")}control character from the text.").WithCode(
+                "control"
+            )
         : null;
 
-    private static string? CheckName(string? name) =>
+    private static Problem? CheckName(string? name) =>
         name is not null && string.IsNullOrWhiteSpace(name)
-            ? "give the name that readers see."
+            ? new Problem("give the name that readers see.").WithCode("required")
             : CheckText(name, MaxName);
 
-    private static string? CheckLanguage(string language) =>
+    private static Problem? CheckLanguage(string language) =>
         CheckText(language, MaxLanguage)
-        ?? (SiteOptions.IsLanguageTag(language) ? null : "give the language as a BCP 47 tag like en, fa or zh-Hant.");
+        ?? (
+            SiteOptions.IsLanguageTag(language)
+                ? null
+                : new Problem("give the language as a BCP 47 tag like en, fa or zh-Hant.").WithCode("language")
+        );
 
-    private static string? CheckZone(string? zone) =>
+    private static Problem? CheckZone(string? zone) =>
         zone is null || TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _)
             ? null
-            : $"there is no time zone '{zone}'; give a name like Europe/Paris.";
+            : new Problem($"there is no time zone '{zone}'; give a name like Europe/Paris.").WithCode("timeZone");
 
-    private static string? CheckList<T>(string field, IReadOnlyList<T>? entries, Func<T, string?> check) =>
+    private static Problem? CheckList<T>(string field, IReadOnlyList<T>? entries, Func<T, Problem?> check) =>
         entries?.Count > MaxEntries
-            ? $"{field}: give at most {MaxEntries} entries."
+            ? new Problem($"{field}: give at most {MaxEntries} entries.")
+                .WithCode("tooMany", ("count", MaxEntries))
+                .At(field)
             : entries
                 ?.Select(
                     (entry, index) =>
-                        Label($"{field}, number {index + 1}", entry is null ? "give an object." : check(entry))
+                        (entry is null ? new Problem("give an object.") : check(entry))
+                            ?.InEntry(index)
+                            .Prefix(field + ", ")
+                            .At(field)
                 )
                 .FirstOrDefault(problem => problem is not null);
 
-    private static string? CheckInterfaceText(Dictionary<string, Dictionary<string, string>>? texts) =>
-        texts?.Count > MaxEntries ? $"give at most {MaxEntries} languages." : ReaderText.FindProblem(texts ?? []);
+    private static Problem? CheckInterfaceText(Dictionary<string, Dictionary<string, string>>? texts) =>
+        texts?.Count > MaxEntries
+            ? new Problem($"give at most {MaxEntries} languages.").WithCode("tooMany", ("count", MaxEntries))
+            : ReaderText.FindProblem(texts ?? []);
 
-    private static string? CheckThemeSettings(Dictionary<string, string> values) =>
+    private static Problem? CheckThemeSettings(Dictionary<string, string> values) =>
         values
             .Select(value =>
                 value.Value is null
-                    ? "give each value as text."
+                    ? new Problem("give each value as text.")
                     : CheckText(value.Key, MaxName) ?? CheckText(value.Value, MaxSentence)
             )
             .FirstOrDefault(problem => problem is not null);
 
-    private static string? CheckFont(FontFace font, IReadOnlyList<FontFace> all)
+    private static Problem? CheckFont(FontFace font, IReadOnlyList<FontFace> all)
     {
         if (!Enum.IsDefined(font.Use) || !Enum.IsDefined(font.Style))
-            return "give its use and its style by name.";
+            return new Problem("give its use and its style by name.");
         if (
             all.Count(other => other?.Use == font.Use && other.Style == font.Style && other.Language == font.Language)
             > 1
         )
-            return "another font has the same use, style and language. Change or remove one.";
+            return new Problem("another font has the same use, style and language. Change or remove one.").WithCode(
+                "font.twice"
+            );
         return CheckText(font.File, MaxName)
             ?? CheckText(font.Name, MaxSentence)
             ?? CheckLanguage(font.Language ?? "en");
     }
 
-    private static string? CheckEditionLogo(KeyValuePair<string, string> logo) =>
-        logo.Value is null ? "give the id of a picture." : CheckLanguage(logo.Key) ?? CheckText(logo.Value, MaxName);
+    private static Problem? CheckEditionLogo(KeyValuePair<string, string> logo) =>
+        logo.Value is null
+            ? new Problem("give the id of a picture.")
+            : CheckLanguage(logo.Key) ?? CheckText(logo.Value, MaxName);
 
-    private static string? CheckLink(Site.LinkOptions link) =>
-        CheckText(link.Address, MaxText)
+    private static Problem? CheckLink(Site.LinkOptions link) =>
+        CheckText(link.Address, MaxText)?.At("address")
         ?? link.FindProblem()
-        ?? CheckName(link.Name)
-        ?? (link.Names.Count > MaxEntries ? $"give at most {MaxEntries} names." : null)
+        ?? CheckName(link.Name)?.At("name")
+        ?? (
+            link.Names.Count > MaxEntries
+                ? new Problem($"give at most {MaxEntries} names.").WithCode("tooMany", ("count", MaxEntries))
+                : null
+        )
         ?? link.Names.Select(name => CheckLanguage(name.Key) ?? CheckName(name.Value ?? ""))
             .FirstOrDefault(problem => problem is not null);
 
-    private static string? CheckEdition(EditionOptions edition) =>
-        CheckLanguage(edition.Language)
-        ?? (ReservedPaths.IsFreeForPage(edition.Segment) ? null : $"the site uses /{edition.Segment} itself.")
-        ?? CheckName(edition.Name)
-        ?? CheckText(edition.Description, MaxSentence)
-        ?? edition.Mail?.FindProblem();
+    private static Problem? CheckEdition(EditionOptions edition) =>
+        CheckLanguage(edition.Language)?.At("language")
+        ?? (
+            ReservedPaths.IsFreeForPage(edition.Segment)
+                ? null
+                : new Problem($"the site uses /{edition.Segment} itself.").WithCode(
+                    "reservedPath",
+                    ("path", edition.Segment)
+                )
+        )
+        ?? CheckName(edition.Name)?.At("name")
+        ?? CheckText(edition.Description, MaxSentence)?.At("description")
+        ?? edition.Mail?.FindProblem()?.At("mail");
 
-    private static string? CheckDistinct(SiteSettings effective) =>
+    private static Problem? CheckDistinct(SiteSettings effective) =>
         effective
             .Editions!.Select(edition => edition.Language)
             .Append(effective.Language!)
             .GroupBy(language => language, StringComparer.OrdinalIgnoreCase)
             .FirstOrDefault(same => same.Count() > 1)
             is { } twice
-            ? $"{twice.Key} is there twice. The edition at / has the site's language; list only the others."
+            ? new Problem(
+                $"{twice.Key} is there twice. The edition at / has the site's language; list only the others."
+            ).WithCode("taken", ("value", twice.Key))
             : null;
 }

@@ -52,7 +52,10 @@ internal sealed class SponsorEditor(
     )
     {
         if (id is null && (await store.ListAsync(Kind, "", MaxSponsors, cancellation)).Count == MaxSponsors)
-            return new Problem($"A site can have {MaxSponsors:N0} sponsors. Delete some that have ended.", 409);
+            return new Problem(
+                $"A site can have {MaxSponsors:N0} sponsors. Delete some that have ended.",
+                409
+            ).WithCode("limitReached", ("count", MaxSponsors));
         var cleaned = Clean(sent with { Id = id ?? RandomNumberGenerator.GetHexString(12, lowercase: true) });
         if (cleaned.Value is not { } sponsor)
             return cleaned.Problem!;
@@ -81,20 +84,28 @@ internal sealed class SponsorEditor(
     private static Result<Sponsor> Clean(Sponsor sent)
     {
         if (sent.Name is not { Length: <= MaxName } || PlainText.ToLine(sent.Name) is not { } name)
-            return new Problem($"name: give one of at most {MaxName} characters.");
+            return new Problem($"name: give one of at most {MaxName} characters.")
+                .WithCode("length", ("count", MaxName))
+                .At("name");
         if (sent.Text?.Length > MaxText)
-            return new Problem($"text: give at most {MaxText} characters.");
+            return new Problem($"text: give at most {MaxText} characters.")
+                .WithCode("tooLong", ("count", MaxText))
+                .At("text");
         if (WebAddress.Resolve(sent.Url) is not { } url)
-            return new Problem("url: give a whole URL that begins with https://.");
+            return new Problem("url: give a whole URL that begins with https://.").WithCode("httpsUrl").At("url");
         if (sent.Slots?.All(Enum.IsDefined) != true)
-            return new Problem("slots: give a list with some of Front, Article and Mail.");
+            return new Problem("slots: give a list with some of Front, Article and Mail.")
+                .WithCode("chooseOne")
+                .At("slots");
         if (
             sent.Sections is not { Count: <= MaxSections }
             || sent.Sections.Any(path => path is not { Length: <= MaxText } || Slug.Create(path) is "")
         )
-            return new Problem($"sections: give a list of at most {MaxSections} paths, like news/local.");
+            return new Problem($"sections: give a list of at most {MaxSections} paths, like news/local.")
+                .WithCode("tooMany", ("count", MaxSections))
+                .At("sections");
         if (sent.LastDay < sent.FirstDay)
-            return new Problem("lastDay: it is before the first day.");
+            return new Problem("lastDay: it is before the first day.").WithCode("sponsor.lastDay").At("lastDay");
         return sent with
         {
             Name = name,

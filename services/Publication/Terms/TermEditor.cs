@@ -96,7 +96,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
                     set.Taxonomy.GetRecords(kind).GetValueOrDefault(into)?.Names ?? entry.Term.Names
                 );
             if (set.Find(into) is not { } target)
-                return new Problem("into: " + set.Get(into).Problem!.Detail);
+                return new Problem("into: " + set.Get(into).Problem!.Detail).WithCode("unknownChoice").At("into");
             var refusal = CheckReach(set, key, new(), limit)
                 ?? CheckReach(set, into, new(), limit)
                 ?? CheckMove(set, entry, target.Term.Names, isMerge: true)
@@ -131,17 +131,17 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
         var loaded = await catalog.LoadAsync(kind, [key], CancellationToken.None);
         if (loaded.Value is not { } set || set.Find(key) is not { } entry)
             return loaded.Problem ?? loaded.Value!.Get(key).Problem;
-        var reason =
-            entry.Articles > 0 ? "has articles. Merge it into another, or hide it"
-            : entry.Term.IsConfigured ? "stands in publication.json. Hide it, or remove it there"
-            : set.Entries.Any(other => other.ParentKey == key) ? "has subsections. Move or delete them first"
-            : null;
-        return CheckReach(set, key, new(), limit)
-            ?? (
-                reason is null
-                    ? await WriteAsync(set, entry, _ => null, version)
-                    : new($"This {set.Noun} {reason}.", StatusCodes.Status409Conflict)
-            );
+        if (CheckReach(set, key, new(), limit) is { } beyond)
+            return beyond;
+        if (entry.Articles > 0)
+            return Refuse("has articles. Merge it into another, or hide it").WithCode("term.hasArticles");
+        if (entry.Term.IsConfigured)
+            return Refuse("stands in publication.json. Hide it, or remove it there").WithCode("term.configured");
+        if (set.Entries.Any(other => other.ParentKey == key))
+            return Refuse("has subsections. Move or delete them first").WithCode("term.hasSubsections");
+        return await WriteAsync(set, entry, _ => null, version);
+
+        Problem Refuse(string reason) => new($"This {set.Noun} {reason}.", StatusCodes.Status409Conflict);
     }
 
     public void Dispose() => turn.Dispose();
@@ -156,7 +156,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
         {
             var parent = set.Get(key);
             if (!parent.Ok)
-                return new Problem("parent: " + parent.Problem.Detail);
+                return new Problem("parent: " + parent.Problem.Detail).WithCode("unknownChoice").At("parent");
             parents = parent.Value.Term.Names;
         }
         else if (change.Parent is "")
@@ -165,6 +165,8 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
         return names.Count > TermFields.MaxLevels ? DescribeTooDeep()
             : names.Count > 1 && change.Colour?.Light is { Length: > 0 }
                 ? new Problem("colour: a subsection has the colour of its top-level section. Leave it out.")
+                    .WithCode("term.colour")
+                    .At("colour")
             : Result.Success(names);
     }
 
@@ -178,7 +180,9 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
     }
 
     private static Problem DescribeTooDeep() =>
-        new($"Sections have at most {TermFields.MaxLevels} levels. Choose a parent nearer to the top.");
+        new Problem($"Sections have at most {TermFields.MaxLevels} levels. Choose a parent nearer to the top.")
+            .WithCode("term.levels", ("count", TermFields.MaxLevels))
+            .At("parent");
 
     // A topic or an author reaches into every section, and a place changes those of the siblings. A name in another
     // edition takes over the articles that have it there, published or not.
@@ -207,11 +211,13 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
                 entry.Key != renamed?.Key && entry.Usage.Any(usage => usage.Key == key)
             );
         if (other is not null)
-            return new(
+            return new Problem(
                 $"The {set.Noun} “{TermSet.Describe(other.Term.Names)}” exists already."
                     + (renamed is null ? "" : " To join the two, merge them."),
                 StatusCodes.Status409Conflict
-            );
+            )
+                .WithCode("term.exists", ("value", TermSet.Describe(other.Term.Names)))
+                .At("name");
         var isOwn = Term.GetKey(set.Kind, set.Taxonomy.Resolve(set.Kind, key.Split('/'))) == renamed?.Key;
         return isOwn ? null : await mover.CheckVacatedAsync(set, key, CancellationToken.None);
     }
@@ -263,7 +269,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
     )
     {
         if (!await turn.WaitAsync(TurnTimeout))
-            return new Problem("Other changes are under way. Try again in a moment.", 503);
+            return new Problem("Other changes are under way. Try again in a moment.", 503).WithCode("busy");
         try
         {
             var set = await catalog.LoadAsync(kind, keys, CancellationToken.None);

@@ -31,23 +31,35 @@ internal static class TermFields
         if (kind != TermKind.Author && change is not { Website: null, Links: null })
             return new("website and links are for authors only. Leave them out.");
         if (!string.IsNullOrWhiteSpace(change.Website) && CleanUrl(change.Website) is null)
-            return new("website: give a whole URL that begins with https://.");
+            return new Problem("website: give a whole URL that begins with https://.")
+                .WithCode("httpsUrl")
+                .At("website");
         if (change.Links is { } links && (links.Count > MaxLinks || links.Any(link => CleanUrl(link) is null)))
-            return new($"links: give at most {MaxLinks} whole URLs that begin with https://.");
+            return new Problem($"links: give at most {MaxLinks} whole URLs that begin with https://.")
+                .WithCode("urls", ("count", MaxLinks))
+                .At("links");
         if (change.Name is not null && CheckName(kind, "name", change.Name) is { } problem)
             return problem;
         if (change.Description?.Length > MaxDescription)
-            return new($"description: give at most {MaxDescription:N0} characters.");
+            return new Problem($"description: give at most {MaxDescription:N0} characters.")
+                .WithCode("tooLong", ("count", MaxDescription))
+                .At("description");
         if (change.Role?.Length > MaxRole)
-            return new($"role: give at most {MaxRole} characters.");
+            return new Problem($"role: give at most {MaxRole} characters.")
+                .WithCode("tooLong", ("count", MaxRole))
+                .At("role");
         if (change.Position < 0)
             return new("position: give a place from 1, or 0 for none.");
         if (CleanColour(change.Colour)?.Problems().FirstOrDefault() is { } colour)
-            return new("colour: " + colour);
+            return colour.Prefix("colour: ").At("colour");
         foreach (var (language, name) in change.Names?.Where(name => !string.IsNullOrWhiteSpace(name.Value)) ?? [])
         {
             if (!site.Editions.Exists(edition => edition.Language.Equals(language, StringComparison.OrdinalIgnoreCase)))
-                return new($"names: the site has no further edition in the language {PlainText.ToLine(language, 35)}.");
+                return new Problem(
+                    $"names: the site has no further edition in the language {PlainText.ToLine(language, 35)}."
+                )
+                    .WithCode("unknownChoice")
+                    .At("names");
             if (CheckName(kind, "names." + language, name!) is { } translated)
                 return translated;
         }
@@ -75,9 +87,15 @@ internal static class TermFields
         || PlainText.ToLine(text) is not { Length: <= MaxName } name
         || !name.Any(char.IsLetterOrDigit)
         || Term.GetKey(kind, [name]).Length == 0
-            ? new($"{field}: give 1 to {MaxName} characters with a letter or a digit.")
+            ? new Problem($"{field}: give 1 to {MaxName} characters with a letter or a digit.")
+                .WithCode("nameLength", ("count", MaxName))
+                .At(field)
         : kind == TermKind.Section && SectionPathParser.Split(name) is var parts && !parts.SequenceEqual([name])
-            ? new($"{field}: “{name}” would be read as a path of sections. Give one name, and choose its parent.")
+            ? new Problem(
+                $"{field}: “{name}” would be read as a path of sections. Give one name, and choose its parent."
+            )
+                .WithCode("term.path")
+                .At(field)
         : null;
 
     private static string? CleanUrl(string? text) =>

@@ -93,11 +93,11 @@ internal sealed record TermMovePlan(IReadOnlyList<(string Key, Term? Record)> Wr
 
     /// <summary>The refusal of a move that would lead back to its start.</summary>
     public static Problem DescribeLoop(IEnumerable<string> from, IEnumerable<string> to) =>
-        new(
+        new Problem(
             $"“{TermSet.Describe(to)}” is “{TermSet.Describe(from)}” itself, a part of it or a former name of it, "
                 + "so this would make a redirect loop. To get a former name back, rename it.",
             StatusCodes.Status409Conflict
-        );
+        ).WithCode("term.loop", ("to", TermSet.Describe(to)), ("from", TermSet.Describe(from)));
 
     // The term that stays keeps its values, and gets those that it lacks.
     private static Term TakeIn(Taxonomy taxonomy, TermKind kind, Term from, IReadOnlyList<string> to)

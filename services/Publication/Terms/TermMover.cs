@@ -21,7 +21,7 @@ internal sealed class TermMover(
             ? new Problem(
                 $"The articles of “{TermSet.Describe(move.From)}” are still being moved. Try again after that.",
                 StatusCodes.Status409Conflict
-            )
+            ).WithCode("busy")
             : null;
 
     /// <summary>Renames a term or merges it. It is not cancelled, because it takes several writes.</summary>
@@ -29,7 +29,10 @@ internal sealed class TermMover(
     {
         var before = await ReadStoredAsync(set);
         if (IsMoved(before, set.Kind, from.Names) || (isMerge && IsMoved(before, set.Kind, to)))
-            return new($"Somebody else has just renamed or merged this {set.Noun}. Read it again.", 409);
+            return new Problem(
+                $"Somebody else has just renamed or merged this {set.Noun}. Read it again.",
+                409
+            ).WithCode("outdated");
         var plan = TermMovePlan.Create(before, set.Kind, from, to, isMerge);
         return plan.Problem ?? await ExecuteAsync(set, before, plan.Value!, from.Names, to, articles);
     }

@@ -19,7 +19,7 @@ internal static class TermPhoto
     {
         var normalized = ImageNormalizer.CreateStill(content, null);
         if (!normalized.Ok)
-            return normalized.Problem with { Detail = "The photograph was rejected. " + normalized.Problem.Detail };
+            return normalized.Problem.Prefix("The photograph was rejected. ").At("photo");
         using var cropped = Image.ThumbnailBuffer(
             normalized.Value.Master,
             kind == TermKind.Author ? Edge : Term.PictureWidth,

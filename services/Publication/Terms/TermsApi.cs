@@ -153,7 +153,10 @@ internal static class TermsApi
         if (!string.IsNullOrEmpty(limit) && (!int.TryParse(limit, out take) || take is < 1 or > MaxLimit))
             return new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult();
         if (text?.Length > MaxText)
-            return new Problem($"text: give at most {MaxText} characters.").ToHttpResult();
+            return new Problem($"text: give at most {MaxText} characters.")
+                .WithCode("tooLong", ("count", MaxText))
+                .At("text")
+                .ToHttpResult();
         var page = await catalog.ListAsync(kind, text ?? "", skip, take, cancellation);
         return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
     }

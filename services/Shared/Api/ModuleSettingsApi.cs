@@ -110,7 +110,7 @@ public static class ModuleSettingsApi
         var faults = new List<ValidationResult>();
         return Validator.TryValidateObject(settings, new(settings, services, null), faults, validateAllProperties: true)
             ? values
-            : new Problem(faults[0].ErrorMessage!);
+            : (faults[0] as ProblemResult)?.Problem ?? new Problem(faults[0].ErrorMessage!);
     }
 
     // Version 1 is the state without a record, as for the site's settings.

@@ -17,6 +17,8 @@ public sealed record Credentials : ExtensibleRecord
     public Problem? FindProblem() =>
         (Token ?? User ?? Password ?? "").Any(char.IsControl)
             ? new Problem("credentials: give a user and a password, or a token, in one line each.")
+                .WithCode("control")
+                .At("credentials")
             : null;
 
     /// <summary>Value of the header <c>Authorization</c> (RFC 7617, RFC 6750).</summary>

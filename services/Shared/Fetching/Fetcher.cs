@@ -94,7 +94,7 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
             )
             {
                 IsUnreachable = true,
-            };
+            }.WithCode("fetch.failed", ("host", address.Host));
         }
         catch (Exception exception) when (FindInner<RefusedAddressException>(exception) is { } refused)
         {
@@ -106,7 +106,7 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
             return new Problem(
                 $"{address.Host} sends more headers than the {MaxHeadersKiB} KiB that are read. "
                     + "Check what the URL serves."
-            );
+            ).WithCode("fetch.failed", ("host", address.Host));
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or InvalidDataException)
         {
@@ -114,7 +114,7 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
             return new Problem($"{address.Host} could not be read: {reason}. Check that the URL opens in a browser.")
             {
                 IsUnreachable = true,
-            };
+            }.WithCode("fetch.unreachable", ("host", address.Host), ("reason", reason));
         }
     }
 
@@ -139,7 +139,7 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
                 return new Problem(
                     $"{address.Scheme}: URLs, and URLs with a user name, are not fetched. "
                         + "Give an http or https URL."
-                );
+                ).WithCode("url");
             using var request = CreateRequest(address, profile, cookies);
             if (credentials?.HeaderFor(address) is var (name, value))
                 request.Headers.TryAddWithoutValidation(name, value);
@@ -180,7 +180,7 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
         }
         return new Problem(
             $"{address.Host} redirects more than {MaxRedirects} times. Give the URL at which the redirects end."
-        );
+        ).WithCode("fetch.failed", ("host", address.Host));
     }
 
     private static HttpRequestMessage CreateRequest(Uri address, FetchProfile profile, CookieContainer cookies)
@@ -251,16 +251,16 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
         };
 
     private static Problem DescribeExcess(Uri address, FetchProfile profile) =>
-        new(
+        new Problem(
             $"{address.Host} sends more than {profile.MaxBytes / (1024 * 1024)} MiB. "
                 + $"No {profile.Name} is that large; check what the URL serves."
         )
         {
             IsTooLarge = true,
-        };
+        }.WithCode("fetch.failed", ("host", address.Host));
 
     private Problem DescribeRefusal(HttpResponseMessage response, Uri address, FetchProfile profile) =>
-        new(
+        new Problem(
             $"{address.Host} returns {(int)response.StatusCode} ({response.ReasonPhrase}). "
                 + DescribeRemedy(response.StatusCode, profile)
         )
@@ -269,7 +269,7 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
             RetryAfter = response.Headers.RetryAfter is { } retryAfter
                 ? retryAfter.Delta ?? retryAfter.Date - time.GetUtcNow()
                 : null,
-        };
+        }.WithCode("fetch.refused", ("host", address.Host), ("status", (int)response.StatusCode));
 
     private static string DescribeRemedy(HttpStatusCode status, FetchProfile profile) =>
         status switch

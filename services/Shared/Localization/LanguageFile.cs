@@ -32,18 +32,25 @@ public static class LanguageFile
     public static Result<LanguagePack> Read(byte[] file)
     {
         if (file.Length > MaxBytes)
-            return new Problem($"The file is larger than {MaxBytes / 1_000_000} MB.", 413);
+            return new Problem($"The file is larger than {MaxBytes / 1_000_000} MB.", 413).WithCode(
+                "tooLarge",
+                ("megabytes", MaxBytes / 1_000_000)
+            );
         try
         {
             using var reader = new StreamReader(new MemoryStream(file), Encoding.UTF8);
             var content = reader.ReadToEnd();
             if (content.AsSpan().ContainsAny('\uFFFD', '\0'))
-                return new Problem("The file is not text in UTF-8. Save it as JSON in that encoding.");
+                return new Problem("The file is not text in UTF-8. Save it as JSON in that encoding.").WithCode(
+                    "translation.format"
+                );
             if (string.IsNullOrWhiteSpace(content))
-                return new Problem("The file is empty.");
+                return new Problem("The file is empty.").WithCode("emptyFile");
             var root = JsonElement.Parse(content, Lenient);
             if (root.ValueKind != JsonValueKind.Object)
-                return new Problem("The file must be one JSON object, like the one that you got to translate.");
+                return new Problem(
+                    "The file must be one JSON object, like the one that you got to translate."
+                ).WithCode("translation.format");
             var pack = new LanguagePack([]);
             return Collect(root, "", pack.Texts) is { } problem ? problem : pack;
         }
@@ -51,11 +58,11 @@ public static class LanguageFile
         {
             return new Problem(
                 $"The file is not valid JSON in line {exception.LineNumber + 1}. Check its quotes and commas."
-            );
+            ).WithCode("badLine", ("line", exception.LineNumber + 1));
         }
         catch (InvalidOperationException)
         {
-            return new Problem("A text has a \\u escape that is only half of a character.");
+            return new Problem("A text has a \\u escape that is only half of a character.").WithCode("damagedFile");
         }
     }
 
@@ -83,8 +90,13 @@ public static class LanguageFile
             {
                 JsonValueKind.Object => Collect(field.Value, key + ".", texts),
                 JsonValueKind.Null => null,
-                not JsonValueKind.String => new($"{key}: give a text in quotes."),
-                _ => texts.TryAdd(key, field.Value.GetString()!) ? null : new($"{key}: the file has this key twice."),
+                not JsonValueKind.String => new Problem($"{key}: give a text in quotes.").WithCode(
+                    "translation.notText",
+                    ("key", key)
+                ),
+                _ => texts.TryAdd(key, field.Value.GetString()!)
+                    ? null
+                    : new Problem($"{key}: the file has this key twice.").WithCode("translation.twice", ("key", key)),
             };
             if (problem is not null)
                 return problem;

@@ -18,7 +18,7 @@ public sealed record LanguagePack(Dictionary<string, string> Texts) : Extensible
             && parts.Length <= 4
             && parts.All(part => part.Length is >= 2 and <= 8 && part.All(char.IsAsciiLetterOrDigit));
         if (!isTag)
-            return new Problem("language: give a BCP 47 tag, such as cy or pt-BR.");
+            return new Problem("language: give a BCP 47 tag, such as cy or pt-BR.").WithCode("language").At("language");
         return string.Join('-', parts.Skip(1).Select(Capitalise).Prepend(parts[0]));
 
         static string Capitalise(string part) =>

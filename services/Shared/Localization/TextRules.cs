@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Localization;
 
 /// <summary>The conditions that a translated text must meet.</summary>
@@ -12,36 +14,45 @@ public static class TextRules
         BuiltInTexts.ListKeys(set).Except(set == TextSet.Readers ? ["language", "languageName", "calendar"] : []);
 
     /// <summary>The fault of the translation for a known key; null if it has none.</summary>
-    public static string? Check(TextSet set, string key, string text)
+    public static Problem? Check(TextSet set, string key, string text)
     {
         var stem = PluralRules.GetStem(key);
         var english = TextLibrary.BuiltIn.Open(set)[stem];
         if (text.Length > MaxLength)
-            return $"it has more than {MaxLength} characters.";
+            return new Problem($"it has more than {MaxLength} characters.");
         if (text.Any(sign => char.IsControl(sign) && !english.Contains(sign)))
-            return "it has a line break or another control character.";
+            return new Problem("it has a line break or another control character.").WithCode("control");
         var expected = Placeholders.List(english).ToHashSet();
         var used = Placeholders.List(text).ToList();
         if (text.Count(sign => sign is '{' or '}') != 2 * used.Count)
-            return $"its braces do not form placeholders. The English text is “{english}”.";
+            return new Problem($"its braces do not form placeholders. The English text is “{english}”.").WithCode(
+                "text.placeholders",
+                ("english", english)
+            );
         if (used.Find(name => !expected.Contains(name)) is { } unknown)
-            return $"nothing replaces {{{unknown}}}. The English text is “{english}”.";
+            return new Problem($"nothing replaces {{{unknown}}}. The English text is “{english}”.").WithCode(
+                "text.placeholders",
+                ("english", english)
+            );
         // A plural form may spell out its number.
         if (stem != key && !expected.Remove(Placeholders.Count))
-            return "this text has no {count}, and so no plural forms.";
+            return new Problem("this text has no {count}, and so no plural forms.");
         if (expected.Except(used).FirstOrDefault() is { } lost)
-            return $"it lacks {{{lost}}}. The English text is “{english}”.";
+            return new Problem($"it lacks {{{lost}}}. The English text is “{english}”.").WithCode(
+                "text.placeholders",
+                ("english", english)
+            );
         return set == TextSet.Readers ? CheckFormat(key, text) : null;
     }
 
     /// <summary>The fault of a readers' text from which numbers or dates are built.</summary>
-    public static string? CheckFormat(string key, string text)
+    public static Problem? CheckFormat(string key, string text)
     {
         if (key == "digits" && text.Length != 10)
-            return "give the ten digits, from zero.";
+            return new Problem("give the ten digits, from zero.").WithCode("text.digits");
         var names = text.Split(',', StringSplitOptions.TrimEntries);
         return key == Months && (names.Length != 12 || names.Contains(""))
-            ? "give twelve names with commas between them."
+            ? new Problem("give twelve names with commas between them.").WithCode("text.months")
             : null;
     }
 }

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site;
 
 /// <summary>A live channel: the HLS stream of the broadcaster's own streaming server.</summary>
@@ -29,14 +31,14 @@ public sealed class ChannelOptions
     public string? OffAirMessage { get; set; }
 
     /// <summary>The first fault of a list of channels; null if there is none.</summary>
-    public static string? FindProblem(IReadOnlyList<ChannelOptions> channels)
+    public static Problem? FindProblem(IReadOnlyList<ChannelOptions> channels)
     {
         foreach (var (place, channel) in channels.Index())
         {
             var isRepeated = channels.Take(place).Any(other => other.Id == channel.Id);
-            var problem = channel.FindOwnProblem() ?? (isRepeated ? "another channel has this id." : null);
+            var problem = channel.FindOwnProblem() ?? (isRepeated ? new Problem("another channel has this id.") : null);
             if (problem is not null)
-                return $"number {place + 1}: {problem}";
+                return problem.InEntry(place);
         }
         return null;
     }
@@ -48,26 +50,37 @@ public sealed class ChannelOptions
     public string GetPath(SiteOptions site) =>
         $"/{FindEdition(site)}/{Segment}/{Uri.EscapeDataString(Id)}".Replace("//", "/", StringComparison.Ordinal);
 
-    private string? FindOwnProblem()
+    private Problem? FindOwnProblem()
     {
         if (string.IsNullOrWhiteSpace(Name))
-            return "give the name that readers see.";
+            return new Problem("give the name that readers see.").WithCode("required").At("name");
         if (
             new[] { Name, Description, OffAirMessage }.Any(text =>
                 text is not null && (text.Length > MaxText || text.Any(char.IsControl))
             )
         )
-            return $"give each text as one line of at most {MaxText} characters.";
+            return new Problem($"give each text as one line of at most {MaxText} characters.").WithCode(
+                "tooLong",
+                ("count", MaxText)
+            );
         if (Id.Length == 0 || Slug.Create(Id) != Id)
-            return "give an id of lower-case letters, digits and hyphens, like news.";
+            return new Problem("give an id of lower-case letters, digits and hyphens, like news.");
         if (Language is not null && !SiteOptions.IsLanguageTag(Language))
-            return "give the language of its edition as a BCP 47 tag like en or fa.";
+            return new Problem("give the language of its edition as a BCP 47 tag like en or fa.")
+                .WithCode("language")
+                .At("language");
         if (Streams.Count is 0 or > MaxStreams)
-            return $"give the URL of its HLS playlist, and at most {MaxStreams - 1} alternatives.";
+            return new Problem($"give the URL of its HLS playlist, and at most {MaxStreams - 1} alternatives.")
+                .WithCode("settings.streams", ("count", MaxStreams))
+                .At("streams");
         return Streams.TrueForAll(IsStream)
             ? null
-            : "give each stream as the URL of an HLS playlist, like https://tv.example/live.m3u8. "
-                + "Browsers play neither RTMP nor SRT, and no URL with a password.";
+            : new Problem(
+                "give each stream as the URL of an HLS playlist, like https://tv.example/live.m3u8. "
+                    + "Browsers play neither RTMP nor SRT, and no URL with a password."
+            )
+                .WithCode("settings.streams", ("count", MaxStreams))
+                .At("streams");
     }
 
     private static bool IsStream(string? url) =>

@@ -15,13 +15,13 @@ public partial class ColourOptions
     public string? Dark { get; set; }
 
     /// <summary>Error messages for colours that cannot be read.</summary>
-    public IEnumerable<string> Problems()
+    public IEnumerable<Problem> Problems()
     {
         foreach (var colour in new[] { Light, Dark })
             if (colour is not null && !Colour().IsMatch(colour))
-                yield return $"{colour} is not a colour; write it like #8c1d2c.";
+                yield return new Problem($"{colour} is not a colour; write it like #8c1d2c.").WithCode("colour");
         if (Light is null && Dark is not null)
-            yield return "give the light one too.";
+            yield return new Problem("give the light one too.").WithCode("lightColour");
     }
 
     [GeneratedRegex("^#[0-9A-Fa-f]{6}$", RegexOptions.None, RegexTimeout.Milliseconds)]

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site;
 
 /// <summary>A link in the navigation or the footer of every page, such as one to a newsletter.</summary>
@@ -16,10 +18,13 @@ public sealed class LinkOptions
     public bool IsPath() => Address is "/" or ['/', not ('/' or '\\'), ..] && !Address.Any(char.IsControl);
 
     /// <summary>The error message for a link that cannot be shown; null for a good one.</summary>
-    public string? FindProblem() =>
+    public Problem? FindProblem() =>
         !IsPath()
         && (!Uri.TryCreate(Address, UriKind.Absolute, out var address) || address.Scheme is not ("https" or "mailto"))
-            ? $"'{Address}' is not an address that begins with https: or mailto:, nor a path like /about."
-        : string.IsNullOrWhiteSpace(Name) ? "give the name that readers see."
+            ? new Problem($"'{Address}' is not an address that begins with https: or mailto:, nor a path like /about.")
+                .WithCode("link")
+                .At("address")
+        : string.IsNullOrWhiteSpace(Name)
+            ? new Problem("give the name that readers see.").WithCode("required").At("name")
         : null;
 }

@@ -1,4 +1,5 @@
 using System.Net.Mail;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Site;
 
@@ -38,16 +39,34 @@ public sealed record MailIdentity
     public MailIdentity? NullIfEmpty() => this == new MailIdentity() ? null : this;
 
     /// <summary>The first fault; null if there is none.</summary>
-    public string? FindProblem()
+    public Problem? FindProblem()
     {
-        var fields = new[] { Name, From, ReplyTo, Logo }.OfType<string>();
-        if (fields.Any(text => text.Length > MaxLength || text.Any(char.IsControl)))
-            return $"shorten each field of its mail to one line of {MaxLength} characters.";
+        if (
+            (
+                CheckLine("name", Name)
+                ?? CheckLine("from", From)
+                ?? CheckLine("replyTo", ReplyTo)
+                ?? CheckLine("logo", Logo)
+            ) is
+            { } problem
+        )
+            return problem;
         if (!new[] { From, ReplyTo }.OfType<string>().All(IsAddress))
-            return "give the sender and the reply address without a name, like news@example.org.";
+            return new Problem("give the sender and the reply address without a name, like news@example.org.")
+                .WithCode("settings.mailAddresses")
+                .At(From is null || IsAddress(From) ? "replyTo" : "from");
         var isUrl = Uri.TryCreate(Logo, UriKind.Absolute, out var url) && url.Scheme == Uri.UriSchemeHttps;
-        return Logo is null or ['/', ..] || isUrl ? null : "begin the URL of its mail's logo with / or https://.";
+        return Logo is null or ['/', ..] || isUrl
+            ? null
+            : new Problem("begin the URL of its mail's logo with / or https://.").WithCode("link").At("logo");
     }
+
+    private static Problem? CheckLine(string field, string? text) =>
+        text is not null && (text.Length > MaxLength || text.Any(char.IsControl))
+            ? new Problem($"shorten each field of its mail to one line of {MaxLength} characters.")
+                .WithCode("line", ("count", MaxLength))
+                .At(field)
+            : null;
 
     private static string? Clean(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Localization;
 
 namespace Broadsheet.Site;
@@ -26,26 +27,32 @@ public static class ReaderText
         Keys.FirstOrDefault(known => known.Equals(key, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The first fault of a site's own texts, with its language and key; null if there is none.</summary>
-    public static string? FindProblem(IReadOnlyDictionary<string, Dictionary<string, string>> texts) =>
+    public static Problem? FindProblem(IReadOnlyDictionary<string, Dictionary<string, string>> texts) =>
         texts
             .SelectMany(language =>
                 !SiteOptions.IsLanguageTag(language.Key) || language.Value is null
-                    ? ["give texts by key under a BCP 47 tag like es or pt-PT."]
+                    ? [new Problem("give texts by key under a BCP 47 tag like es or pt-PT.")]
                     : language.Value.Select(text =>
-                        Check(text.Key, text.Value) is { } problem ? $"{language.Key}, {text.Key}: {problem}" : null
+                        Check(text.Key, text.Value)?.Prefix($"{language.Key}, {text.Key}: ").At(text.Key)
                     )
             )
             .FirstOrDefault(problem => problem is not null);
 
-    private static string? Check(string name, string? text)
+    private static Problem? Check(string name, string? text)
     {
         if (FindKey(name) is not { } key)
-            return "there is no such text. The page Interface text in the settings lists the keys.";
+            return new Problem("there is no such text. The page Interface text in the settings lists the keys.");
         if (text is not { Length: > 0 and <= MaxLength } || text.Any(char.IsControl))
-            return $"give one line of 1 to {MaxLength} characters.";
+            return new Problem($"give one line of 1 to {MaxLength} characters.").WithCode(
+                "length",
+                ("count", MaxLength)
+            );
         var english = TextLibrary.BuiltIn.Open(TextSet.Readers)[key];
         if (Placeholders.List(text).Except(Placeholders.List(english)).FirstOrDefault() is { } unknown)
-            return $"nothing replaces {{{unknown}}}. The English text is “{english}”.";
+            return new Problem($"nothing replaces {{{unknown}}}. The English text is “{english}”.").WithCode(
+                "text.placeholders",
+                ("english", english)
+            );
         return TextRules.CheckFormat(key, text);
     }
 }

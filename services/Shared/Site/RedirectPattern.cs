@@ -35,27 +35,38 @@ public sealed partial class RedirectPattern(string expression)
             : null;
 
     /// <summary>The reason why it cannot be used with a target; null if it can.</summary>
-    public string? FindProblem(string target)
+    public Problem? FindProblem(string target)
     {
         if (expression.Length > MaxLength)
-            return $"from: a pattern can have {MaxLength} characters.";
+            return new Problem($"from: a pattern can have {MaxLength} characters.")
+                .WithCode("tooLong", ("count", MaxLength))
+                .At("from");
         try
         {
             return GroupReference()
                     .Matches(target)
                     .FirstOrDefault(group => !regex.Value.GetGroupNumbers().Contains(group.Value[1] - '0'))
                     is { } missing
-                    ? $"to: the pattern has no group for {missing.Value}."
-                : regex.Value.GetGroupNumbers().Length > 10 ? "from: a pattern can have nine groups."
+                    ? new Problem($"to: the pattern has no group for {missing.Value}.")
+                        .WithCode("redirect.group", ("group", missing.Value))
+                        .At("to")
+                : regex.Value.GetGroupNumbers().Length > 10
+                    ? new Problem("from: a pattern can have nine groups.").WithCode("redirect.unsupported").At("from")
                 : null;
         }
         catch (RegexParseException error)
         {
-            return $"from: this is no valid regular expression near character {error.Offset}.";
+            return new Problem($"from: this is no valid regular expression near character {error.Offset}.")
+                .WithCode("redirect.pattern", ("position", error.Offset))
+                .At("from");
         }
         catch (NotSupportedException)
         {
-            return "from: lookahead, lookbehind, backreferences and very long repetitions are not supported.";
+            return new Problem(
+                "from: lookahead, lookbehind, backreferences and very long repetitions are not supported."
+            )
+                .WithCode("redirect.unsupported")
+                .At("from");
         }
     }
 

@@ -15,6 +15,7 @@ public sealed class SectionOptions
     internal IEnumerable<string> Problems() =>
         Colour
             .Problems()
+            .Select(problem => problem.Detail)
             .Concat(
                 Names
                     .Where(name => Slug.Create(name.Value).Length == 0)

@@ -372,7 +372,7 @@ public sealed partial class SiteOptions : IValidatableObject
                     [nameof(Mirrors)]
                 );
         if (OutsideServices.FindProblem(SiteSettings.FromOptions(this)) is { } outside)
-            yield return new(outside);
+            yield return new(outside.Detail);
         // Browsers share cookies among the ports of a host.
         if (
             NewsroomAddress is not null

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site;
 
 /// <summary>The type presets. They use only fonts that readers' devices have, so pages load no font file.</summary>
@@ -27,8 +29,8 @@ public static class Typefaces
         );
 
     /// <summary>The error message for an unknown preset; null for a known one.</summary>
-    public static string? FindProblem(string name) =>
+    public static Problem? FindProblem(string name) =>
         All.Any(preset => preset.Name == name)
             ? null
-            : $"give one of {string.Join(", ", All.Select(preset => preset.Name))}.";
+            : new Problem($"give one of {string.Join(", ", All.Select(preset => preset.Name))}.");
 }

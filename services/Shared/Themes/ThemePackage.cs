@@ -65,7 +65,7 @@ public sealed class ThemePackage
         if (!files.TryGetValue(ThemeManifest.FileName, out var json))
             return new Problem(
                 "theme.json is missing. Unpack any inner zip first. Themes of other systems do not run here."
-            );
+            ).WithCode("theme.noManifest");
         return ThemeManifest
             .Parse(Encoding.UTF8.GetString(json))
             .Then<ThemePackage>(manifest => new ThemePackage(manifest, files) { Warnings = warnings });

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Themes;
 
@@ -58,17 +59,27 @@ public sealed record ThemeSetting
     }
 
     /// <summary>The error message for a value; null if the setting takes it.</summary>
-    public string? FindProblem(string value) =>
+    public Problem? FindProblem(string value) =>
         Type switch
         {
-            ThemeSettingType.Choice when Options is not [_, ..] || Options.Contains(null) => "give its options.",
-            ThemeSettingType.Choice when !Options.Contains(value) => $"give one of {string.Join(", ", Options)}.",
-            ThemeSettingType.Switch when value is not ("true" or "false") => "give true or false.",
-            ThemeSettingType.Colour when !IsColour(value) => "give a colour such as #1a4d8f.",
+            ThemeSettingType.Choice when Options is not [_, ..] || Options.Contains(null) => new Problem(
+                "give its options."
+            ),
+            ThemeSettingType.Choice when !Options.Contains(value) => new Problem(
+                $"give one of {string.Join(", ", Options)}."
+            ).WithCode("unknownChoice"),
+            ThemeSettingType.Switch when value is not ("true" or "false") => new Problem("give true or false."),
+            ThemeSettingType.Colour when !IsColour(value) => new Problem("give a colour such as #1a4d8f.").WithCode(
+                "colour"
+            ),
             ThemeSettingType.Number => FindNumberProblem(value),
-            ThemeSettingType.Url when value.Length > 0 && !IsUrl(value) =>
-                "give a URL that begins with https://, mailto: or tel:, or a path such as /about.",
-            _ when value.Length > MaxLength => $"give at most {MaxLength} characters.",
+            ThemeSettingType.Url when value.Length > 0 && !IsUrl(value) => new Problem(
+                "give a URL that begins with https://, mailto: or tel:, or a path such as /about."
+            ).WithCode("link"),
+            _ when value.Length > MaxLength => new Problem($"give at most {MaxLength} characters.").WithCode(
+                "tooLong",
+                ("count", MaxLength)
+            ),
             _ => null,
         };
 
@@ -85,12 +96,12 @@ public sealed record ThemeSetting
             && url.Scheme is "https" or "http" or "mailto" or "tel";
     }
 
-    private string? FindNumberProblem(string value)
+    private Problem? FindNumberProblem(string value)
     {
         if (!int.TryParse(value, CultureInfo.InvariantCulture, out var number))
-            return "give a whole number.";
+            return new Problem("give a whole number.").WithCode("number");
         if (number < Min)
-            return $"give at least {Min}.";
-        return number > Max ? $"give at most {Max}." : null;
+            return new Problem($"give at least {Min}.").WithCode("minimum", ("minimum", Min));
+        return number > Max ? new Problem($"give at most {Max}.").WithCode("maximum", ("maximum", Max)) : null;
     }
 }

@@ -23,7 +23,9 @@ public static class ThemeZip
         }
         catch (Exception exception) when (exception is InvalidDataException or IOException or ArgumentException)
         {
-            return new Problem("This is not a complete zip file. Compress the theme's folder, and send that.");
+            return new Problem("This is not a complete zip file. Compress the theme's folder, and send that.").WithCode(
+                "theme.noZip"
+            );
         }
     }
 
@@ -53,7 +55,9 @@ public static class ThemeZip
             if (names.Contains("..") || names is ["" or [_, ':'], not "", ..])
                 return new Problem($"{entry.FullName}: this path leads out of the theme's folder. Remove the file.");
             if (entry.IsEncrypted)
-                return new Problem($"{entry.FullName}: the file is encrypted. Make the zip without a password.");
+                return new Problem(
+                    $"{entry.FullName}: the file is encrypted. Make the zip without a password."
+                ).WithCode("theme.noZip");
             if (names is [.., not ""])
                 entries.Add(
                     new(string.Join('/', names), entry.Length, entry.Open)

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
@@ -66,12 +67,14 @@ internal sealed class AccountDesk(
             profile.Value.Id
         );
         if (known is not null && found != id)
-            return new Problem($"token: it belongs to {profile.Value.Name}. Connect that as another account.");
+            return new Problem($"token: it belongs to {profile.Value.Name}. Connect that as another account.")
+                .WithCode("social.otherAccount", ("account", profile.Value.Name))
+                .At("token");
         if (known is null && connected.Exists(account => account.Id == found))
             return new Problem(
                 $"{profile.Value.Name} is connected already. Change its settings instead.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("social.exists", ("account", profile.Value.Name));
 
         var saved = await StoreAsync(
             new(found, network, profile.Value) { CaughtUp = time.Now() },
@@ -124,7 +127,10 @@ internal sealed class AccountDesk(
         }
         catch (NetworkException failure)
         {
-            return new Problem(failure.Message, StatusCodes.Status422UnprocessableEntity);
+            return new Problem(failure.Message, StatusCodes.Status422UnprocessableEntity).WithCode(
+                "social.failed",
+                ("reason", failure.Message)
+            );
         }
     }
 

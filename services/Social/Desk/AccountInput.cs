@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
@@ -15,20 +16,26 @@ internal static class AccountInput
         if (order.Mode is { } mode && !Enum.IsDefined(mode))
             return new("mode: give Chosen, Breaking or All.");
         if (order.Language is not null && !SocialAccount.HasEdition(order.Language, site))
-            return new("language: give that of an edition, or none for all editions.");
+            return new Problem("language: give that of an edition, or none for all editions.")
+                .WithCode("unknownChoice")
+                .At("language");
         if (order.Mirror is not null && !site.MirrorsByHost().ContainsKey(order.Mirror))
-            return new("mirror: give the host of one of the site's mirrors, or none for the main URL.");
+            return new Problem("mirror: give the host of one of the site's mirrors, or none for the main URL.")
+                .WithCode("unknownChoice")
+                .At("mirror");
         if (order.Sections?.Any(path => path is null || Slug.Create(path) == "") == true)
-            return new("sections: give paths such as news/local.");
+            return new Problem("sections: give paths such as news/local.").WithCode("sections").At("sections");
         // Telegram's token becomes a part of a URL's path.
         var token = order.Token?.Trim() ?? "";
         if (
             token.Length > MaxLength
             || !token.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is ':' or '_' or '-')
         )
-            return new(
+            return new Problem(
                 "token: copy only the token or app password. It has letters, digits, colons, hyphens and underscores."
-            );
+            )
+                .WithCode("social.token")
+                .At("token");
         if (known is null)
             return CheckNew(order);
         var keepsIdentity = (order.Network ?? known.Network) == known.Network && order is { Server: null, Name: null };
@@ -57,10 +64,14 @@ internal static class AccountInput
         if (order.Network is not { } network || !Enum.IsDefined(network))
             return new("network: give Telegram, Mastodon or Bluesky.");
         if (ReadServer(order) is null)
-            return new("server: give an HTTPS URL such as https://mastodon.example.");
+            return new Problem("server: give an HTTPS URL such as https://mastodon.example.")
+                .WithCode("httpsUrl")
+                .At("server");
         if (network != SocialNetwork.Mastodon && order.Name?.Trim() is not { Length: > 0 and <= MaxLength })
-            return new("name: give the channel or the handle.");
-        return string.IsNullOrWhiteSpace(order.Token) ? new("token: give the token or app password.") : null;
+            return new Problem("name: give the channel or the handle.").WithCode("required").At("name");
+        return string.IsNullOrWhiteSpace(order.Token)
+            ? new Problem("token: give the token or app password.").WithCode("required").At("token")
+            : null;
     }
 
     private static string? ReadServer(SocialAccountOrder order)

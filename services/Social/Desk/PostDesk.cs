@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Storage;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
@@ -22,11 +23,13 @@ internal sealed class PostDesk(
 )
 {
     private const int MaxTextLength = 20_000;
-    private static readonly Problem NotNow = new(
+    private static readonly Problem NotNow = new Problem(
         "The post's state does not allow this now. Look at it again.",
         StatusCodes.Status409Conflict
-    );
-    private static readonly Problem NoAccount = new("account: give the id of a connected social account.");
+    ).WithCode("outdated");
+    private static readonly Problem NoAccount = new Problem("account: give the id of a connected social account.")
+        .WithCode("unknownChoice")
+        .At("account");
 
     /// <summary>An article may be unknown, because a choice is stored before the article that it is for.</summary>
     public async Task<Result<PostTarget>> FindAsync(string id, string? limit, CancellationToken cancellation)
@@ -109,18 +112,24 @@ internal sealed class PostDesk(
         )
             return NotNow;
         if (linked is null)
-            return new($"url: give the link of a post in this channel, such as {account.Profile.Url}/123.");
+            return new Problem($"url: give the link of a post in this channel, such as {account.Profile.Url}/123.")
+                .WithCode("social.postUrl", ("channel", account.Profile.Url))
+                .At("url");
         try
         {
             var isOwn = (await telegram.ReadTextAsync(linked)).Contains(
                 SocialAccount.LinkPath + target.Id,
                 StringComparison.Ordinal
             );
-            return isOwn ? null : new("url: that post does not link to this article.");
+            return isOwn
+                ? null
+                : new Problem("url: that post does not link to this article.").WithCode("social.otherPost").At("url");
         }
         catch (NetworkException failure)
         {
-            return new($"url: the post could not be checked. {failure.Message}");
+            return new Problem($"url: the post could not be checked. {failure.Message}")
+                .WithCode("social.failed", ("reason", failure.Message))
+                .At("url");
         }
     }
 
@@ -138,13 +147,15 @@ internal sealed class PostDesk(
         var link = account.GetLink(target.Id, site.Value);
         var room = account.Profile.MaxLength - $"\n\n{link}".Length;
         if (text.Length > MaxTextLength || !account.CreateWriter().Fits(text, link))
-            return new($"The text for {account.Profile.Name} is too long. There is room for {room} characters.");
+            return new Problem($"The text for {account.Profile.Name} is too long. There is room for {room} characters.")
+                .WithCode("social.tooLong", ("account", account.Profile.Name), ("count", room))
+                .At("text");
         return null;
     }
 
     private static Problem DescribeTooLate(SocialAccount account) =>
-        new(
+        new Problem(
             $"The post on {account.Profile.Name} has been sent or ended. Use its actions Delete and Send.",
             StatusCodes.Status409Conflict
-        );
+        ).WithCode("social.sent", ("account", account.Profile.Name));
 }

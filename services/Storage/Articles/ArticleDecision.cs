@@ -113,11 +113,11 @@ internal static class ArticleDecision
 
     /// <summary>The refusal of a text for a killed article.</summary>
     public static Problem DescribeKilled(StoredArticle killed) =>
-        new(
+        new Problem(
             $"Article {killed.Id} is killed, so this text would be shown nowhere. "
                 + $"Revive it first: POST /api/articles/{killed.Id}/revive.",
             409
-        );
+        ).WithCode("article.offSite");
 
     /// <summary>The refusal of a text for an erased article.</summary>
     public static Problem DescribeErased(StoredArticle erased) =>

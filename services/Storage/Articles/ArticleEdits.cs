@@ -26,7 +26,7 @@ internal static class ArticleEdits
             SourceOrders.FindObjection(current, change, isExplicit: !edit.IsWhole && change.Time <= now, now) is
             { } objection
         )
-            return new Problem(objection, 409);
+            return new Problem(objection, 409).WithCode("article.expired");
         if (change.Time > now)
             return embargo != current.Article.Embargo
                     ? new Problem("embargo: an embargo has its own time. Set it by PATCH, without time.")

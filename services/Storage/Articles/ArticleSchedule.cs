@@ -20,7 +20,9 @@ internal static class ArticleSchedule
     public static Result<StoredArticle> AddPlan(StoredArticle current, PlannedChange plan)
     {
         if (current.Plans.Count(other => other.Problem is null && other.Id != plan.Id) >= MaxPlans)
-            return new Problem($"The article has {MaxPlans} planned changes. Cancel one first.", 409);
+            return new Problem($"The article has {MaxPlans} planned changes. Cancel one first.", 409).WithCode(
+                "article.tooManyPlans"
+            );
         var next = PutPlan(current, plan);
         // A plan that only moves adds nothing, also if an earlier release stored more.
         return CountPlanBytes(next) <= Math.Max(MaxPlanMegabytes << 20, CountPlanBytes(current))
@@ -28,7 +30,7 @@ internal static class ArticleSchedule
             : new Problem(
                 $"The scheduled changes of this long article would exceed {MaxPlanMegabytes} MB. Cancel one first.",
                 409
-            );
+            ).WithCode("article.tooManyPlans");
     }
 
     private static long CountPlanBytes(StoredArticle article) =>
@@ -83,6 +85,8 @@ internal static class ArticleSchedule
                         }
                     )
                     : new Problem("time: this time has passed. Give a later one, or make the change now by PATCH.")
+                        .WithCode("timePassed")
+                        .At("time")
             );
 
     public static Result<StoredArticle> CancelPlan(StoredArticle current, string id) =>

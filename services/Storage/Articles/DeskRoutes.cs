@@ -259,5 +259,5 @@ internal static class DeskRoutes
 
     /// <summary>The problem as a response.</summary>
     public static ProblemHttpResult ToResult(Problem problem) =>
-        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.Extensions);
+        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.ListFields());
 }

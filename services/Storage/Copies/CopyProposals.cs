@@ -103,12 +103,17 @@ internal static class CopyProposals
         if (time <= now)
             return new Problem(
                 "time: this time has passed. Give a later one, or leave it out to take the proposal now."
-            );
+            )
+                .WithCode("timePassed")
+                .At("time");
         var found = Find(current, id);
         if (found.Value is not { } proposal)
             return found.Problem!;
         if (proposal.Article.Embargo > (time ?? now) && !(current.Article.Embargo >= proposal.Article.Embargo))
-            return new Problem($"The proposal is under embargo until {proposal.Article.Embargo:u}. Take it then.", 409);
+            return new Problem(
+                $"The proposal is under embargo until {proposal.Article.Embargo:u}. Take it then.",
+                409
+            ).WithCode("article.embargo");
         var change = new PlannedChange
         {
             Id = PlannedChange.CreateId(current, now),
@@ -156,7 +161,7 @@ internal static class CopyProposals
             _ => new Problem(
                 $"The source has sent a newer text. Read it first: GET /api/articles/{current.Id}/proposals.",
                 412
-            ),
+            ).WithCode("review.newer"),
         };
 
     private static StoredArticle SetAnswered(StoredArticle current, SourceCopy proposal) =>

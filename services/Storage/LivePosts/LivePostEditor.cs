@@ -34,7 +34,7 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
                 return new Problem(
                     $"The live blog has {LivePostRules.MaxPosts:N0} posts. End it and begin a new one.",
                     StatusCodes.Status409Conflict
-                );
+                ).WithCode("live.full");
             var decision = LivePostRules.Apply(article, postId, current, edit, time.Now());
             if (!decision.Ok)
                 return decision.Problem;

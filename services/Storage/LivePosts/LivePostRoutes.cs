@@ -66,6 +66,10 @@ internal static class LivePostRoutes
         var changed = await editor.ChangeAsync(id, post, edit, cancellation);
         return changed.Ok
             ? TypedResults.Ok(changed.Value)
-            : TypedResults.Problem(changed.Problem.Detail, statusCode: changed.Problem.Status);
+            : TypedResults.Problem(
+                changed.Problem.Detail,
+                statusCode: changed.Problem.Status,
+                extensions: changed.Problem.ListFields()
+            );
     }
 }

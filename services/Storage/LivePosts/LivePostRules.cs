@@ -27,7 +27,7 @@ internal static class LivePostRules
                         StatusCodes.Status404NotFound
                     )
                 : edit.Revision > 0 ? new Problem("There is no such post yet. Send the request without If-Match.", 412)
-                : FindObstacle(article, now) is { } obstacle ? new Problem(obstacle, StatusCodes.Status409Conflict)
+                : FindObstacle(article, now) is { } obstacle ? obstacle
                 : Create(article.Id, postId, edit, now);
         if (edit.Revision > 0 && edit.Revision != current.Post.Revision)
             return new Problem(
@@ -41,10 +41,10 @@ internal static class LivePostRules
                 : new Problem(
                     "The post is withdrawn and cannot come back. Add a new one with another guid.",
                     StatusCodes.Status409Conflict
-                );
+                ).WithCode("live.withdrawn");
         // Every revision is announced, so new words would be told although readers cannot have them.
         if (article.Status == ArticleStatus.Withdrawn && edit is not { Headline: null, Body: null, Bylines: null })
-            return new Problem(FindObstacle(article, now)!, StatusCodes.Status409Conflict);
+            return FindObstacle(article, now)!;
         var next = Change(current.Post, edit);
         if (HasSameContent(next, current.Post))
             return current;
@@ -61,13 +61,29 @@ internal static class LivePostRules
     }
 
     // Why the article takes no new posts, or null.
-    private static string? FindObstacle(Article article, DateTimeOffset now) =>
-        article.Status == ArticleStatus.Withdrawn ? "The article is withdrawn, so the post would be shown nowhere."
-        : article.Embargo > now ? $"The article is under embargo until {article.Embargo:u}. Add posts from then on."
+    private static Problem? FindObstacle(Article article, DateTimeOffset now) =>
+        article.Status == ArticleStatus.Withdrawn
+            ? new Problem("The article is withdrawn, so the post would be shown nowhere.", 409).WithCode(
+                "article.offSite"
+            )
+        : article.Embargo > now
+            ? new Problem(
+                $"The article is under embargo until {article.Embargo:u}. Add posts from then on.",
+                409
+            ).WithCode("article.embargo")
         : article.LiveEnded is { } ended
-            ? $"The live blog ended at {ended:u}. PATCH the article with \"liveEnded\": null to go on."
-        : article.RestrictedTo is not null ? "The article is restricted, and posts are public. Make it free first."
-        : article.Kind != ArticleKind.Live ? "The article is no live blog. PATCH it with \"kind\": \"Live\" first."
+            ? new Problem(
+                $"The live blog ended at {ended:u}. PATCH the article with \"liveEnded\": null to go on.",
+                409
+            ).WithCode("live.ended")
+        : article.RestrictedTo is not null
+            ? new Problem("The article is restricted, and posts are public. Make it free first.", 409).WithCode(
+                "live.notLive"
+            )
+        : article.Kind != ArticleKind.Live
+            ? new Problem("The article is no live blog. PATCH it with \"kind\": \"Live\" first.", 409).WithCode(
+                "live.notLive"
+            )
         : null;
 
     private static StoredLivePost Create(string articleId, string postId, LivePostEdit edit, DateTimeOffset now) =>

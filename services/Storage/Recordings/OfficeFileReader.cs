@@ -20,11 +20,11 @@ internal static class OfficeFileReader
 
     /// <summary>The answer to a file of another kind.</summary>
     public static Problem Unsupported { get; } =
-        new(
+        new Problem(
             "This is not a PDF, CSV or TXT file, or a Word, Excel, PowerPoint or OpenDocument file without macros. "
                 + "Export it as PDF.",
             StatusCodes.Status415UnsupportedMediaType
-        );
+        ).WithCode("media.format");
 
     /// <summary>Whether a file that begins like this may be a document.</summary>
     public static bool Detect(string name, byte[] first) =>
@@ -58,7 +58,7 @@ internal static class OfficeFileReader
             return new Problem(
                 "The document is damaged or incomplete. Save it again, and upload the new file.",
                 StatusCodes.Status422UnprocessableEntity
-            );
+            ).WithCode("damagedFile");
         }
     }
 

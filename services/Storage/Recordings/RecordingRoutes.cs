@@ -80,7 +80,11 @@ internal static class RecordingRoutes
         await store.SaveAsync(context.Request.Body, document, context.RequestAborted, isBacklog == true) is var saved
         && saved.Ok
             ? Results.Ok(saved.Value)
-            : Results.Problem(saved.Problem.Detail, statusCode: saved.Problem.Status);
+            : Results.Problem(
+                saved.Problem.Detail,
+                statusCode: saved.Problem.Status,
+                extensions: saved.Problem.ListFields()
+            );
 
     private static async Task<IResult> DeleteAsync(
         string id,

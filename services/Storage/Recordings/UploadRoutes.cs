@@ -44,5 +44,6 @@ internal static class UploadRoutes
     private static IResult Respond(Result<LooseChunks> file) =>
         file.Ok ? Results.Ok(UploadStore.Describe(file.Value)) : Fail(file.Problem);
 
-    private static IResult Fail(Problem problem) => Results.Problem(problem.Detail, statusCode: problem.Status);
+    private static IResult Fail(Problem problem) =>
+        Results.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.ListFields());
 }

@@ -12,10 +12,10 @@ internal sealed class UploadStore(DocumentCollection<LooseChunks> loose, Chunked
         StatusCodes.Status404NotFound
     );
 
-    private static readonly Problem Mixed = new(
+    private static readonly Problem Mixed = new Problem(
         "Two requests have sent parts at the same time, so the upload is discarded. Start a new one.",
         StatusCodes.Status409Conflict
-    );
+    ).WithCode("incomplete");
 
     public static Upload Describe(LooseChunks file) =>
         new(file.Id, file.Size!.Value, file.Received, file.Since + ChunkedFiles.Lifetime);

@@ -15,15 +15,17 @@ public sealed class TierTests
     public void A_faulty_tier_is_named_with_its_fault(string id, string? currency, long price, string words) =>
         Assert.Matches(
             "^number 2: .*" + words,
-            TierOptions.FindProblem([
-                new() { Id = "print", Name = "Print" },
-                new()
-                {
-                    Id = id,
-                    Name = "Gold",
-                    Currency = currency,
-                    MonthlyPrice = price,
-                },
-            ])
+            TierOptions
+                .FindProblem([
+                    new() { Id = "print", Name = "Print" },
+                    new()
+                    {
+                        Id = id,
+                        Name = "Gold",
+                        Currency = currency,
+                        MonthlyPrice = price,
+                    },
+                ])
+                ?.Detail
         );
 }

@@ -71,6 +71,8 @@ internal static class ArticleEditsApi
             parsed.Time > time.GetUtcNow()
                 ? parsed
                 : new Problem("time: give the time of the change, later than now, for example 2026-05-03T12:00:00Z.")
+                    .WithCode("timePassed")
+                    .At("time")
         );
         return edit.Ok ? await sender.PatchAsync(id, request, edit.Value) : edit.Problem.ToHttpResult();
     }

@@ -100,6 +100,8 @@ internal static class ArticleOrdersApi
                 ? new Problem($"place: give a number from 1, the top of the home page, to {LastPlace}.")
             : pin.Until <= time.GetUtcNow()
                 ? new Problem("until: this time has passed; give a later one or leave it out.")
+                    .WithCode("timePassed")
+                    .At("until")
             : pin
         );
         return pin.Ok ? await AcceptAsync(id, request, order => order with { Pin = new PinOrder

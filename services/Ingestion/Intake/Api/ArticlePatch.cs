@@ -153,14 +153,20 @@ internal static class ArticlePatch
     )
     {
         if (isPatch && fields.Contains("slug") && PlainText.ToLine(sent.Slug) is { } words && Slug.Create(words) is "")
-            return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.");
+            return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.")
+                .WithCode("article.slug")
+                .At("slug");
         if (isPatch && ArticleMetadata.ListFaults(sent.ToDraft()).FirstOrDefault() is ({ } field, var remedy))
             return new Problem($"{field}: the value cannot be used. {remedy}");
         if (isPatch && fields.Contains("unpublishAt") && sent.UnpublishAt <= now)
-            return new Problem("unpublishAt: this time has passed. Give a later one, or set status to Withdrawn.");
+            return new Problem("unpublishAt: this time has passed. Give a later one, or set status to Withdrawn.")
+                .WithCode("article.expiryPassed")
+                .At("unpublishAt");
         var isRedated = fields.Contains("firstPublished");
         if (isRedated && ArticleNormalizer.IsComing(sent.FirstPublished, now) && sent.FirstPublished != sent.Embargo)
-            return new Problem("firstPublished: this time has not come yet. To schedule the article, set embargo.");
+            return new Problem("firstPublished: this time has not come yet. To schedule the article, set embargo.")
+                .WithCode("article.date")
+                .At("firstPublished");
         var draft = sent.ToDraft() with
         {
             FirstPublished = isRedated ? sent.FirstPublished : null,

@@ -24,10 +24,10 @@ internal sealed partial class ReviewDesk(
     private const int ScanSize = 100;
     private const int MaxReason = 1_000;
 
-    private static readonly Problem Outdated = new(
+    private static readonly Problem Outdated = new Problem(
         "The source has sent another version since you read this one. Read it again, then decide.",
         StatusCodes.Status412PreconditionFailed
-    );
+    ).WithCode("review.newer");
 
     public Task<ReviewItem?> FindAsync(string id, CancellationToken cancellation) =>
         reviews.FindAsync(id, cancellation);
@@ -100,9 +100,9 @@ internal sealed partial class ReviewDesk(
     {
         var now = time.Now();
         if (request.Time <= now)
-            return new Problem(
-                "time: this time has passed. Give a later one, or leave it out to release the item now."
-            );
+            return new Problem("time: this time has passed. Give a later one, or leave it out to release the item now.")
+                .WithCode("timePassed")
+                .At("time");
         var found = Check(await reviews.FindAsync(id, cancellation), id, request, sections);
         if (found is not { Ok: true, Value: { Pending: { } sent } item })
             return found.Problem!;
@@ -171,7 +171,7 @@ internal sealed partial class ReviewDesk(
             return new Problem(
                 "A release of this item has begun. Finish that, then kill the article.",
                 StatusCodes.Status409Conflict
-            );
+            ).WithCode("review.released");
         var decision = $"{by}: {PlainText.ToLine(request.Reason, MaxReason) ?? "no reason given"}";
         var conflict = await ChangeAsync(
             found.Value,
@@ -193,11 +193,17 @@ internal sealed partial class ReviewDesk(
                 $"No item {PlainText.Truncate(id, 40)} waits for review. "
                     + "GET /api/articles?state=review lists those that do.",
                 StatusCodes.Status404NotFound
-            )
+            ).WithCode("notFound")
         : item.Pending is null
-            ? new Problem("The item is released already. Edit or kill its article.", StatusCodes.Status409Conflict)
+            ? new Problem(
+                "The item is released already. Edit or kill its article.",
+                StatusCodes.Status409Conflict
+            ).WithCode("review.released")
         : !SectionLimit.Includes(sections, item.Pending.Article) ? SectionLimit.DescribeRefusal(sections!)
-        : item.IsSuperseded ? new Problem($"The item is out of date. {item.Decision}", StatusCodes.Status409Conflict)
+        : item.IsSuperseded
+            ? new Problem($"The item is out of date. {item.Decision}", StatusCodes.Status409Conflict).WithCode(
+                "outdated"
+            )
         : request.Tag is { } tag && tag != item.Tag ? Outdated
         : item;
 
@@ -223,7 +229,9 @@ internal sealed partial class ReviewDesk(
         );
         return isChanged && stored is not null ? null
             : stored?.Tag != read.Tag ? Outdated
-            : new Problem("Somebody else has just decided on this item.", StatusCodes.Status409Conflict);
+            : new Problem("Somebody else has just decided on this item.", StatusCodes.Status409Conflict).WithCode(
+                "outdated"
+            );
     }
 
     private static partial class Log

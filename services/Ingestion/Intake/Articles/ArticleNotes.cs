@@ -83,5 +83,9 @@ internal static class ArticleNotes
 
     /// <summary>The problem of a reason for the desk that is too long; null if there is none.</summary>
     public static Problem? CheckReason(string? note) =>
-        note?.Length > MaxReason ? new Problem($"note: give at most {MaxReason} characters.") : null;
+        note?.Length > MaxReason
+            ? new Problem($"note: give at most {MaxReason} characters.")
+                .WithCode("tooLong", ("count", MaxReason))
+                .At("note")
+            : null;
 }

@@ -35,19 +35,25 @@ internal sealed class RestrictionCheck(
         if (article.RestrictedTo is not [_, ..] wanted)
             return null;
         if (article.Kind == ArticleKind.Live && current is not { Kind: ArticleKind.Live, RestrictedTo: not null })
-            return new("restrictedTo: a live blog cannot be restricted, because its posts are public.");
+            return new Problem("restrictedTo: a live blog cannot be restricted, because its posts are public.")
+                .WithCode("article.liveRestricted")
+                .At("restrictedTo");
         if (wanted.SequenceEqual(current?.RestrictedTo ?? []))
             return null;
         if (Levels is [])
-            return new(
+            return new Problem(
                 "restrictedTo: readers cannot sign in to this site. Switch on accounts or add a tier first.",
                 StatusCodes.Status409Conflict
-            );
+            )
+                .WithCode("member.noAccounts")
+                .At("restrictedTo");
         if (wanted.Except(Levels).ToList() is [var unknown, ..])
-            return new(
+            return new Problem(
                 $"restrictedTo: “{PlainText.ToLine(unknown, 40)}” is unknown. "
                     + $"Give some of: {string.Join(", ", Levels)}."
-            );
+            )
+                .WithCode("article.unknownTier")
+                .At("restrictedTo");
         return await versions.RequireAsync(FirstWithPaywall) is { } problem
             ? problem with
             {

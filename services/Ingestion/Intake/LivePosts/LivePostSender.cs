@@ -75,7 +75,9 @@ internal sealed class LivePostSender(
         if (request.Published > now + MaxAhead)
             return new Problem("published: this time has not come yet. Send the post then, or leave the time out.");
         if (request.Pictures?.Count > MaxPictures)
-            return new Problem($"pictures: give at most {MaxPictures}.");
+            return new Problem($"pictures: give at most {MaxPictures}.")
+                .WithCode("live.pictures", ("count", MaxPictures))
+                .At("pictures");
         var isUntitled = string.IsNullOrWhiteSpace(request.Headline);
         return ArticleNormalizer
             .ToArticle(
@@ -97,6 +99,8 @@ internal sealed class LivePostSender(
                         $"The post has {article.Body.Length:N0} characters. Send at most {MaxBody:N0}.",
                         StatusCodes.Status413PayloadTooLarge
                     )
+                        .WithCode("article.tooLong")
+                        .At("body")
                     : article with
                     {
                         Headline = isUntitled ? "" : article.Headline,

@@ -45,7 +45,9 @@ internal sealed class Discovery(
     )
     {
         if (ParseAddress(text) is not { } address)
-            return new Problem("address: give the http or https URL of a site or of its feed.");
+            return new Problem("address: give the http or https URL of a site or of its feed.")
+                .WithCode("url")
+                .At("address");
         // AP needs a key, which the operators' page asks for next. A queue would hide its entries from the first poll.
         if (AgencyAddress.IsAp(address) || AgencyAddress.IsWireQ(address))
             return Result.Success<IReadOnlyList<FeedCandidate>>([
@@ -90,7 +92,9 @@ internal sealed class Discovery(
             ? Result.Success<IReadOnlyList<FeedCandidate>>([.. found.OrderBy(feed => IsCommentFeed(feed.Title))])
             : new Problem(
                 $"No feed was found at {response.Address.Host}: its page links to no readable feed, and there is none at {string.Join(", ", CommonPaths[..4])} or similar paths. Give the URL of the feed itself."
-            );
+            )
+                .WithCode("source.noFeed", ("host", response.Address.Host))
+                .At("address");
     }
 
     /// <summary>

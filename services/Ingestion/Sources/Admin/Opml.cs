@@ -56,7 +56,9 @@ internal static class Opml
     {
         var text = DocumentDecoder.Decode(content, null);
         if (!text.Contains("<opml", StringComparison.OrdinalIgnoreCase))
-            return new Problem("The document is not OPML, which begins with <opml version=\"2.0\">.");
+            return new Problem("The document is not OPML, which begins with <opml version=\"2.0\">.").WithCode(
+                "source.opml"
+            );
         var parsed = LenientXmlParser.Parse(EscapeMarkupInValues(text));
         if (!parsed.Ok)
             return parsed.Problem;
@@ -74,7 +76,7 @@ internal static class Opml
                     $"The list has more than {MaxOutlines:N0} feeds, or folders more than {MaxFolderDepth} deep; "
                         + "send it in parts.",
                     StatusCodes.Status413PayloadTooLarge
-                );
+                ).WithCode("splitFile", ("count", MaxOutlines));
             settings.Add(
                 new SourceSettings
                 {
@@ -86,9 +88,11 @@ internal static class Opml
             );
         }
         return LenientXmlParser.IsTruncated(parsed.Value)
-                ? new Problem("The list breaks off before its end, or is too long. Export it again, or in parts.")
+                ? new Problem(
+                    "The list breaks off before its end, or is too long. Export it again, or in parts."
+                ).WithCode("damagedFile")
             : folderNames.Count > 0 && settings.Count == 0
-                ? new Problem("The list has no feed: no outline has the attribute xmlUrl.")
+                ? new Problem("The list has no feed: no outline has the attribute xmlUrl.").WithCode("source.opml")
             : Result.Success<IReadOnlyList<SourceSettings>>(settings);
     }
 

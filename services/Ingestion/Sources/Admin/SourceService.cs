@@ -82,7 +82,9 @@ internal sealed class SourceService(
             : new Problem(
                 $"This URL is a source already: PUT /api/sources/{source.Id} changes it.",
                 StatusCodes.Status409Conflict
-            );
+            )
+                .WithCode("source.exists")
+                .At("address");
     }
 
     /// <summary>Changes a source's settings.</summary>
@@ -173,10 +175,10 @@ internal sealed class SourceService(
 
     /// <summary>The problem for an unknown source.</summary>
     public static Problem SourceNotFound(string id) =>
-        new(
+        new Problem(
             $"There is no source {PlainText.Truncate(id, 40)}. GET /api/sources lists them all.",
             StatusCodes.Status404NotFound
-        );
+        ).WithCode("notFound");
 
     private async Task<Result<SourceReport>> ChangeAsync(
         string id,

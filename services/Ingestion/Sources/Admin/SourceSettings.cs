@@ -76,7 +76,7 @@ internal sealed record SourceSettings
     public Result<SourceSettings> Checked()
     {
         if (Discovery.ParseAddress(Address) is not { } address)
-            return new Problem("address: give the http or https URL of a feed.");
+            return new Problem("address: give the http or https URL of a feed.").WithCode("url").At("address");
         if (AgencyAddress.SplitKey(address) is var (bare, key))
             return (
                 this with
@@ -86,20 +86,30 @@ internal sealed record SourceSettings
                 }
             ).Checked();
         if (PlainText.ToLine(Name, 300) is not { } name)
-            return new Problem("name: give the display name of the source.");
+            return new Problem("name: give the display name of the source.").WithCode("required").At("name");
         if (!string.IsNullOrWhiteSpace(Language) && LanguageTags.ToCanonical(Language) is null)
-            return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.");
+            return new Problem("language: give a BCP 47 tag like en, en-GB or fa, or leave it out.")
+                .WithCode("language")
+                .At("language");
         if (PollEveryMinutes is < 1 or > 24 * 60)
-            return new Problem("pollEveryMinutes: give a number between 1 and 1440, or leave it out.");
+            return new Problem("pollEveryMinutes: give a number between 1 and 1440, or leave it out.")
+                .WithCode("range", ("minimum", 1), ("maximum", 1440))
+                .At("pollEveryMinutes");
         if (RetentionDays is < 0 or > FeedSource.MaxRetentionDays)
-            return new Problem($"retentionDays: give a number up to {FeedSource.MaxRetentionDays}, or 0 for ever.");
+            return new Problem($"retentionDays: give a number up to {FeedSource.MaxRetentionDays}, or 0 for ever.")
+                .WithCode("range", ("minimum", 0), ("maximum", FeedSource.MaxRetentionDays))
+                .At("retentionDays");
         if (Priority is < -5 or > 5)
-            return new Problem("priority: give a whole number from -5 to 5.");
+            return new Problem("priority: give a whole number from -5 to 5.")
+                .WithCode("range", ("minimum", -5), ("maximum", 5))
+                .At("priority");
         if (
             AlternateAddresses?.Count > 10
             || AlternateAddresses?.Any(other => WebAddress.Resolve(other) is null) == true
         )
-            return new Problem("alternateAddresses: give at most 10 http or https URLs of the same feed.");
+            return new Problem("alternateAddresses: give at most 10 http or https URLs of the same feed.")
+                .WithCode("urls", ("count", 10))
+                .At("alternateAddresses");
         if (
             SectionRules?.Count > 100
             || SectionRules?.Any(rule =>
@@ -108,7 +118,9 @@ internal sealed record SourceSettings
         )
             return new Problem(
                 "sectionRules: give each a match (a topic, or a path prefix like /sport) and a section, at most 100 of them."
-            );
+            )
+                .WithCode("source.rules")
+                .At("sectionRules");
         if (Credentials?.FindProblem() is { } invalid)
             return invalid;
         if (new SourcePolicy(Choose(Policy, null), Choose(Profile, null)).FindProblem() is { } unknown)

@@ -58,12 +58,14 @@ internal sealed partial class ItemExpiry(
     public async Task<Result<ExpiryPreview>> PreviewAsync(string sourceId, int days, CancellationToken cancellation)
     {
         if (days is < 1 or > FeedSource.MaxRetentionDays)
-            return new Problem($"days: give a number from 1 to {FeedSource.MaxRetentionDays}.");
+            return new Problem($"days: give a number from 1 to {FeedSource.MaxRetentionDays}.")
+                .WithCode("range", ("minimum", 1), ("maximum", FeedSource.MaxRetentionDays))
+                .At("days");
         if (await sources.FindAsync(sourceId, cancellation) is null)
             return new Problem(
                 "There is no such source. GET /api/sources lists them all.",
                 StatusCodes.Status404NotFound
-            );
+            ).WithCode("notFound");
         var cutoffs = await ReadCutoffsAsync(cancellation);
         cutoffs[sourceId] = (await clock.ReadAsync(cancellation)).GetCutoff(days);
         var scan = new ExpiryScan(cutoffs, storage, modules, time);

@@ -13,7 +13,7 @@ namespace Broadsheet.Content.Articles;
 /// </summary>
 public static class ArticleNormalizer
 {
-    private const int MaxHeadline = 500;
+    internal const int MaxHeadline = 500;
     private const int MaxStandfirst = 2_000;
     private const int MaxLine = 300;
     private const int MaxCaption = 2_000;
@@ -24,7 +24,7 @@ public static class ArticleNormalizer
     private const int MaxPictures = 100;
     private const int MaxVideos = 20;
     private const int MaxCaptionTracks = 10;
-    private const int MaxSections = 5;
+    internal const int MaxSections = 5;
     private const int MaxAlternates = 20;
 
     // For each entry of a list that is kept, so many are read, because some are empty or repeated.
@@ -49,13 +49,15 @@ public static class ArticleNormalizer
         draft = Schedule(draft, now);
         var address = WebAddress.Resolve(draft.Address, defaults.Address);
         if (draft.Headline?.Length > MaxHeadline * PlainText.MaxRawPerKeptCharacter)
-            return TooLong(draft.Headline);
+            return ArticleValidator.RejectHeadline(draft.Headline);
         var headline = PlainText.ToLine(draft.Headline);
         var withdrawn = draft.Status == ArticleStatus.Withdrawn;
         if (headline is null && !(withdrawn && (draft.Guid ?? draft.Address) is not null))
-            return new Problem("Give a headline: the title that readers see.");
+            return new Problem("Give a headline: the title that readers see.")
+                .WithCode("article.headline", ("count", MaxHeadline))
+                .At("headline");
         if (headline?.Length > MaxHeadline)
-            return TooLong(headline);
+            return ArticleValidator.RejectHeadline(headline);
 
         var slug = PlainText.ToLine(draft.Slug, MaxLine) is { } words
             ? Slug.Create(words, ArticleAddress.SlugLength)
@@ -96,9 +98,11 @@ public static class ArticleNormalizer
         // An item of a feed may have only a headline, such as a news flash. If it has a link, the page shows it.
         var isEmpty = body.Length == 0 && standfirst is null && pictures.Count + videos.Count + audio.Count == 0;
         if (isEmpty && address is null && !withdrawn && !defaults.Forgiving)
-            return new Problem("Give a body: HTML or plain text, or at least a standfirst, a picture or a video.");
+            return new Problem("Give a body: HTML or plain text, or at least a standfirst, a picture or a video.")
+                .WithCode("article.empty")
+                .At("body");
 
-        if (ValidateStrictly(draft, defaults, now) is { } refused)
+        if (ArticleValidator.FindProblem(draft, defaults, now) is { } refused)
             return refused;
         var text = GetText(cleaned.Value, body) ?? standfirst ?? "";
         var idText = cleaned.Value.ForId is { } forId
@@ -253,15 +257,10 @@ public static class ArticleNormalizer
             ? name[3..]
             : name;
 
-    private static Problem TooLong(string headline) =>
-        new(
-            $"The headline has {headline.Length:N0} characters; give at most {MaxHeadline} and put the rest into the standfirst or body."
-        );
-
     private static IEnumerable<T> TakeCandidates<T>(IEnumerable<T> list, int kept) =>
         list.Take(kept * ListedForEachKept);
 
-    private static IReadOnlyList<string> CutNames(IReadOnlyList<string> section) =>
+    internal static IReadOnlyList<string> CutNames(IReadOnlyList<string> section) =>
         [
             .. section
                 .Take(MaxSections * ListedForEachKept)
@@ -287,34 +286,7 @@ public static class ArticleNormalizer
     public static bool HasAssumedTimes(ArticleDraft draft, DateTimeOffset now) =>
         (KeepIfPlausible(Schedule(draft, now).FirstPublished, now) ?? KeepIfPlausible(draft.Updated, now)) is null;
 
-    // Faults that the sender of a request should correct. For other sources, the normaliser corrects them itself.
-    private static Problem? ValidateStrictly(ArticleDraft draft, SourceDefaults defaults, DateTimeOffset now)
-    {
-        if (defaults.Forgiving)
-            return null;
-        if (!string.IsNullOrWhiteSpace(draft.Language) && LanguageTags.ToCanonical(draft.Language) is null)
-            return new Problem(
-                $"language: “{PlainText.ToLine(draft.Language, 40)}” is not a BCP 47 tag of a language that exists; give one like en, en-GB, fa or zh-Hant, or leave it out."
-            );
-        if (SectionPathParser.Split(CutNames(draft.Section)).Count > MaxSections)
-            return new Problem($"section: {MaxSections} levels at most, outermost first, like “News / Politics”.");
-        foreach (var (name, time) in new[] { ("firstPublished", draft.FirstPublished), ("updated", draft.Updated) })
-            if (time is not null && KeepIfPlausible(time, now) is null)
-                return new Problem(
-                    $"{name}: {time.Value.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss'Z'} is not a time between the year 1600 and two days from now; correct it or leave it out."
-                );
-        if (
-            draft.Pictures.Any(picture =>
-                picture is { Address: null, MediaId: not null } && !Rendition.IsMediumId(picture.MediaId)
-            )
-        )
-            return new Problem("pictures: a mediaId is the id that POST /api/media returns, 32 hexadecimal digits.");
-        if (draft.Urgency is < 1 or > 9)
-            return new Problem("urgency: give a whole number from 1 (a flash) to 9.");
-        return null;
-    }
-
-    private static DateTimeOffset? KeepIfPlausible(DateTimeOffset? time, DateTimeOffset now) =>
+    internal static DateTimeOffset? KeepIfPlausible(DateTimeOffset? time, DateTimeOffset now) =>
         time >= Earliest && time <= now + Ahead ? time : null;
 
     private static List<string>? CleanSection(IReadOnlyList<string> names)

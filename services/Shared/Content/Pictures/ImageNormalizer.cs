@@ -96,7 +96,7 @@ public static class ImageNormalizer
             );
             return new Problem(
                 $"It cannot be read to its end as the picture that it begins as ({(reason.Length > 200 ? reason[..200] + "…" : reason)}). Look whether it opens in a browser."
-            );
+            ).WithCode("damagedFile");
         }
     }
 
@@ -108,11 +108,11 @@ public static class ImageNormalizer
             return new Problem(
                 $"It has {head.Width:N0} x {head.Height:N0} pixels; give one of at most {mostPixels / 1_000_000} megapixels.",
                 StatusCodes.Status413PayloadTooLarge
-            );
+            ).WithCode("picture.tooLarge", ("megapixels", mostPixels / 1_000_000));
         if (Math.Min(head.Width, head.Height) < MinEdge)
             return new Problem(
                 $"It has {head.Width} x {head.Height} pixels, too few to show anything; give one of at least {MinEdge} x {MinEdge}."
-            );
+            ).WithCode("picture.tooSmall", ("minimum", MinEdge));
         return null;
     }
 

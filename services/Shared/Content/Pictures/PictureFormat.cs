@@ -24,7 +24,7 @@ public static class PictureFormat
                 "It is HEIC (HEIF), which cannot be read here. Export it as a JPEG, or set an iPhone to take JPEGs: "
                     + "Settings, Camera, Formats, Most Compatible.",
                 StatusCodes.Status415UnsupportedMediaType
-            );
+            ).WithCode("picture.heic");
         var what =
             content.IsEmpty ? "It is empty."
             : content.StartsWith("MZ"u8)
@@ -33,7 +33,10 @@ public static class PictureFormat
                 ? "It is a program, not a picture."
             : IsMarkup(content) ? "It is SVG or another kind of markup, which can carry scripts."
             : "It is no picture in a supported format.";
-        return new Problem(what + " Give a JPEG, PNG, WebP, AVIF or GIF.", StatusCodes.Status415UnsupportedMediaType);
+        return new Problem(
+            what + " Give a JPEG, PNG, WebP, AVIF or GIF.",
+            StatusCodes.Status415UnsupportedMediaType
+        ).WithCode("picture.format");
     }
 
     /// <summary>The file as libvips takes it. That reads the still of an AVIF sequence only under this brand.</summary>

@@ -65,12 +65,12 @@ public abstract partial class Archive
                 _ => new Problem(
                     "The file is no export of WordPress (XML, from Tools > Export) or Ghost (JSON, from Settings > "
                         + "Import/Export). If it is compressed, unpack it first."
-                ),
+                ).WithCode("import.format"),
             };
         }
         catch (InvalidDataException damage)
         {
-            return new Problem(damage.Message);
+            return new Problem(damage.Message).WithCode("import.unreadable", ("reason", damage.Message));
         }
     }
 

@@ -9,6 +9,7 @@ namespace Broadsheet.Site.Comments;
 /// <summary>The settings of comments and of the contact form. Both are off by default.</summary>
 public sealed record CommentSettings : IValidatableObject
 {
+    private const int MaxDays = 3_650;
     private const int MaxEntries = 1_000;
     private const int MaxEntryLength = 200;
 
@@ -30,7 +31,6 @@ public sealed record CommentSettings : IValidatableObject
     public IReadOnlyList<string> HeldWords { get; init; } = [];
 
     /// <summary>Days after its publication at which an article's thread closes; 0 for never.</summary>
-    [Range(0, 3_650, ErrorMessage = "closeAfterDays: give 1 to 3,650 days, or 0 for never.")]
     public int CloseAfterDays { get; init; } = 14;
 
     /// <summary>Whether the site has the contact form, and articles the link “Report an error”.</summary>
@@ -53,14 +53,26 @@ public sealed record CommentSettings : IValidatableObject
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
+        if (CloseAfterDays is < 0 or > MaxDays)
+            yield return new ProblemResult(
+                new Problem("closeAfterDays: give 1 to 3,650 days, or 0 for never.")
+                    .WithCode("range", ("minimum", 0), ("maximum", MaxDays))
+                    .At("closeAfterDays")
+            );
         if (!IsList(Sections))
             yield return new("sections: give paths like sport or news/local.");
         var tiers = validationContext.GetRequiredService<IOptions<SiteOptions>>().Value.Tiers;
         string[] levels = [AccessLevels.Members, AccessLevels.Paid, .. tiers.Select(tier => tier.Id)];
         if (Writers.Count == 0 || Writers.Except(levels).Any())
-            yield return new($"writers: give some of {string.Join(", ", levels)}.");
+            yield return new ProblemResult(
+                new Problem($"writers: give some of {string.Join(", ", levels)}.").WithCode("chooseOne").At("writers")
+            );
         if (!IsList(HeldWords))
-            yield return new($"heldWords: give at most {MaxEntries:N0} words of 1 to {MaxEntryLength} characters.");
+            yield return new ProblemResult(
+                new Problem($"heldWords: give at most {MaxEntries:N0} words of 1 to {MaxEntryLength} characters.")
+                    .WithCode("entries", ("count", MaxEntries), ("length", MaxEntryLength))
+                    .At("heldWords")
+            );
     }
 
     private static bool IsList(IReadOnlyList<string> entries) =>

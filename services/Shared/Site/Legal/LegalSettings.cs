@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Site.Legal;
@@ -43,11 +44,15 @@ public sealed record LegalSettings : IValidatableObject
             "give each page as the id of a static page, a path or an https: URL, "
             + $"and at most {LegalDetails.MaxLength} characters in each field.";
         if (!Main.IsValid())
-            yield return new("main: " + remedy);
+            yield return new ProblemResult(
+                new Problem("main: " + remedy).WithCode("settings.legal", ("count", LegalDetails.MaxLength))
+            );
         if (!Editions.Keys.All(SiteOptions.IsLanguageTag))
             yield return new("editions: name each by its language, like es or pt-PT.");
         if (Editions.Values.Any(details => details?.IsValid() != true))
-            yield return new("editions: " + remedy);
+            yield return new ProblemResult(
+                new Problem("editions: " + remedy).WithCode("settings.legal", ("count", LegalDetails.MaxLength))
+            );
         if (RequiresConsent && string.IsNullOrWhiteSpace(Main.Terms))
             yield return new("requiresConsent: set main.terms first.");
     }

@@ -8,7 +8,9 @@ namespace Broadsheet.Site.Members;
 /// <param name="Currency">An ISO 4217 code in capitals.</param>
 public sealed record Money(long Amount, string Currency) : ExtensibleRecord
 {
-    public const string CurrencyAdvice = "give the currency as three capital letters, such as EUR.";
+    public static readonly Problem CurrencyAdvice = new Problem(
+        "give the currency as three capital letters, such as EUR."
+    ).WithCode("currency");
 
     public static bool IsCurrency(string? code) => code is { Length: 3 } && code.All(char.IsAsciiLetterUpper);
 

@@ -50,9 +50,9 @@ public sealed class TierOptions
             );
 
     /// <summary>The first fault of a list, with the number of its entry; null if there is none.</summary>
-    public static string? FindProblem(IReadOnlyList<TierOptions> tiers) =>
+    public static Problem? FindProblem(IReadOnlyList<TierOptions> tiers) =>
         tiers
-            .Select((tier, at) => Check(tier, tiers.Take(at)) is { } problem ? $"number {at + 1}: {problem}" : null)
+            .Select((tier, at) => Check(tier, tiers.Take(at))?.InEntry(at))
             .FirstOrDefault(problem => problem is not null);
 
     public bool IsSold() => ListPlans().Any();
@@ -69,21 +69,27 @@ public sealed class TierOptions
     public bool Opens(IReadOnlyList<string>? restrictedTo) =>
         restrictedTo is null or [] || AccessLevels.Admit(restrictedTo, AccessLevels.ForTiers([Id]));
 
-    private static string? Check(TierOptions? tier, IEnumerable<TierOptions> earlier)
+    private static Problem? Check(TierOptions? tier, IEnumerable<TierOptions> earlier)
     {
         if (tier is null)
-            return "give an object.";
+            return new Problem("give an object.");
         if (NewsletterOptions.CheckLabels(tier.Id, tier.Name, tier.Description, "supporter") is { } problem)
             return problem;
         if (tier.Id is AccessLevels.Members or AccessLevels.Paid)
-            return $"the id {tier.Id} is reserved. Choose another.";
+            return new Problem($"the id {tier.Id} is reserved. Choose another.")
+                .WithCode("taken", ("value", tier.Id))
+                .At("id");
         if (earlier.Any(other => other.Id == tier.Id))
-            return $"another tier has the id {tier.Id}.";
+            return new Problem($"another tier has the id {tier.Id}.").WithCode("taken", ("value", tier.Id)).At("id");
         var maximum = Currencies.GetMaximum(tier.Currency);
         if (tier.ListPlans().Any(plan => plan.Price.Amount < 1 || plan.Price.Amount > maximum))
-            return $"give each price as 1 to {maximum} of the currency's smallest unit, or leave it out.";
+            return new Problem(
+                $"give each price as 1 to {maximum} of the currency's smallest unit, or leave it out."
+            ).WithCode("tier.price");
         if (tier.TrialDays is < 0 or > MaxTrialDays)
-            return $"give a trial of at most {MaxTrialDays} days.";
+            return new Problem($"give a trial of at most {MaxTrialDays} days.")
+                .WithCode("range", ("minimum", 0), ("maximum", MaxTrialDays))
+                .At("trialDays");
         if (
             tier.Benefits is { } benefits
             && (
@@ -91,13 +97,17 @@ public sealed class TierOptions
                 || benefits.Exists(line => line is not { Length: > 0 and <= MaxBenefitLength })
             )
         )
-            return $"give at most {MaxBenefits} benefits of 1 to {MaxBenefitLength} characters.";
+            return new Problem($"give at most {MaxBenefits} benefits of 1 to {MaxBenefitLength} characters.")
+                .WithCode("entries", ("count", MaxBenefits), ("length", MaxBenefitLength))
+                .At("benefits");
         if (tier is not { Currency: null, MonthlyPrice: null, YearlyPrice: null } && !Money.IsCurrency(tier.Currency))
-            return Money.CurrencyAdvice;
+            return Money.CurrencyAdvice.At("currency");
         return
             tier.StripeProducts is not { Count: <= 50 }
             || tier.StripeProducts.Exists(id => id is not { Length: > 0 and <= 255 })
-            ? "give at most 50 ids of Stripe products, such as prod_123."
+            ? new Problem("give at most 50 ids of Stripe products, such as prod_123.")
+                .WithCode("tooMany", ("count", 50))
+                .At("stripeProducts")
             : null;
     }
 }

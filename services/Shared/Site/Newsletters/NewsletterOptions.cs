@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Site.Newsletters;
 
@@ -39,38 +40,48 @@ public sealed class NewsletterOptions
     public bool NamesMirrors { get; set; }
 
     /// <summary>The first fault of a list, with the number of its entry; null if there is none.</summary>
-    public static string? FindProblem(IReadOnlyList<NewsletterOptions> newsletters) =>
+    public static Problem? FindProblem(IReadOnlyList<NewsletterOptions> newsletters) =>
         newsletters
-            .Select(
-                (entry, at) => Check(entry, newsletters.Take(at)) is { } problem ? $"number {at + 1}: {problem}" : null
-            )
+            .Select((entry, at) => Check(entry, newsletters.Take(at))?.InEntry(at))
             .FirstOrDefault(problem => problem is not null);
 
     /// <summary>Checks the fields that newsletters and tiers have in common.</summary>
-    internal static string? CheckLabels(string? id, string? name, string? description, string exampleId)
+    internal static Problem? CheckLabels(string? id, string? name, string? description, string exampleId)
     {
         if (string.IsNullOrWhiteSpace(name) || !IsLine(name, MaxName))
-            return $"give it a name of at most {MaxName} characters, on one line.";
+            return new Problem($"give it a name of at most {MaxName} characters, on one line.")
+                .WithCode("length", ("count", MaxName))
+                .At("name");
         if (id is not { Length: > 0 and <= MaxId } || !id.All(IsIdCharacter))
-            return $"give it an id of at most {MaxId} lower-case letters, digits and hyphens, such as {exampleId}.";
+            return new Problem(
+                $"give it an id of at most {MaxId} lower-case letters, digits and hyphens, such as {exampleId}."
+            )
+                .WithCode("identifier", ("count", MaxId))
+                .At("id");
         return IsLine(description ?? "", MaxDescription)
             ? null
-            : $"shorten its description to one line of {MaxDescription} characters.";
+            : new Problem($"shorten its description to one line of {MaxDescription} characters.")
+                .WithCode("line", ("count", MaxDescription))
+                .At("description");
     }
 
-    private static string? Check(NewsletterOptions? entry, IEnumerable<NewsletterOptions> earlier)
+    private static Problem? Check(NewsletterOptions? entry, IEnumerable<NewsletterOptions> earlier)
     {
         if (entry is null)
-            return "give an object.";
+            return new Problem("give an object.");
         if (CheckLabels(entry.Id, entry.Name, entry.Description, "morning") is { } problem)
             return problem;
         if (earlier.Any(other => other?.Id == entry.Id))
-            return $"another newsletter has the id {entry.Id}.";
+            return new Problem($"another newsletter has the id {entry.Id}.")
+                .WithCode("taken", ("value", entry.Id))
+                .At("id");
         if (entry.Language is not null && !SiteOptions.IsLanguageTag(entry.Language))
-            return "give the language as a BCP 47 tag like en or fa.";
+            return new Problem("give the language as a BCP 47 tag like en or fa.").WithCode("language").At("language");
         return entry.Hour is < 0 or > 23 || !Enum.IsDefined(entry.Digest) || !Enum.IsDefined(entry.Day)
-            ? "give a digest of None, Daily or Weekly, an hour from 0 to 23, and a day such as Friday."
-            : entry.Mail?.FindProblem();
+            ? new Problem("give a digest of None, Daily or Weekly, an hour from 0 to 23, and a day such as Friday.")
+                .WithCode("range", ("minimum", 0), ("maximum", 23))
+                .At("hour")
+            : entry.Mail?.FindProblem()?.At("mail");
     }
 
     private static bool IsIdCharacter(char sign) =>

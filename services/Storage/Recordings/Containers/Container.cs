@@ -7,10 +7,10 @@ namespace Broadsheet.Storage.Recordings.Containers;
 /// </summary>
 internal static class Container
 {
-    private static readonly Problem Unsupported = new(
+    private static readonly Problem Unsupported = new Problem(
         "The file is no video or audio file in a format that the site knows. Export it as MP4 or MP3.",
         StatusCodes.Status415UnsupportedMediaType
-    );
+    ).WithCode("media.format");
 
     private static readonly Problem NeedsTranscoder = new(
         "The file is not MP4, WebM or MP3. Export it in one of these formats, or ask your administrator to install "

@@ -41,7 +41,7 @@ internal static class Mp3Reader
         return new Problem(
             "The file has no MP3 audio. Export it as MP3 again.",
             StatusCodes.Status422UnprocessableEntity
-        );
+        ).WithCode("damagedFile");
     }
 
     // Only a second frame shows that the first is no accident. A file with a variable rate states its frames.

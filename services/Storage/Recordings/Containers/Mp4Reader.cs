@@ -13,10 +13,10 @@ internal static class Mp4Reader
     // Encoders skip a few frames of their own, and the tracks of a camera differ a little in length.
     private const double MaxSkippedSeconds = 0.5;
 
-    private static readonly Problem Incomplete = new(
+    private static readonly Problem Incomplete = new Problem(
         "The MP4 file is incomplete or damaged. Export or copy it again.",
         StatusCodes.Status422UnprocessableEntity
-    );
+    ).WithCode("damagedFile");
 
     /// <summary>Whether the file begins as MP4. QuickTime, HEIC and AVIF have the same first box.</summary>
     public static bool Detect(ReadOnlySpan<byte> start) =>

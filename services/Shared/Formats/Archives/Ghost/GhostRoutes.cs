@@ -71,6 +71,8 @@ public sealed partial record GhostRoutes(IReadOnlyList<string> Permalinks, IRead
                 $"routes: {PlainText.Truncate(wrong, 100)} needs {{slug}} or {{id}}. "
                     + $"It may also have {{year}}, {{month}}, {{day}}, {{primary_tag}} and {{primary_author}}."
             )
+                .WithCode("import.routes")
+                .At("routes")
             : read;
     }
 

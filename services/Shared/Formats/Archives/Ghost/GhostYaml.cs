@@ -23,7 +23,9 @@ public static class GhostYaml
         catch (Exception error) when (error is YamlException or InvalidOperationException)
         {
             var line = (error as YamlException)?.Start.Line ?? parser.Current?.Start.Line;
-            return new Problem($"Line {line} is not valid YAML. Check its indentation and its quotation marks.");
+            return new Problem(
+                $"Line {line} is not valid YAML. Check its indentation and its quotation marks."
+            ).WithCode("badLine", ("line", line));
         }
         return values;
 
