@@ -55,7 +55,7 @@ internal static class KeyPages
             $"""
             <h2>{page["keys.add"]}</h2>
             {page.Field("label", "keys.label", attributes: "maxlength=100 autocomplete=off dir=auto")}
-            <fieldset class="fields"><legend>{page["keys.scopes"]}</legend>{scopes}</fieldset>
+            <fieldset data-field="scopes" class="fields"><legend>{page["keys.scopes"]}</legend>{scopes}</fieldset>
             {page.Lines("sections", "keys.sections", [])}
             {SourcePolicyFields.Render(page)}{page.Button("keys.add")}
             """
@@ -70,7 +70,8 @@ internal static class KeyPages
 
     private static SafeHtml Row(OpsPage page, KeyReport key)
     {
-        var title = Isolate(key.Label ?? page["keys.unnamed"]);
+        var label = key.Id == ApiKeyService.ConfiguredKeyId ? page["keys.fromSettings"] : key.Label;
+        var title = Isolate(label ?? page["keys.unnamed"]);
         var policy = Line(SourcePolicyFields.Describe(page, key.Policy, key.Profile));
         if (key.MadeAt is not { } createdAt)
             return Entry(title, [Line(page["keys.configured"]), policy]);

@@ -8,8 +8,8 @@ using Broadsheet.Site;
 namespace Broadsheet.Admin.Ops;
 
 /// <summary>
-/// The document around a page below <c>/ops</c>, and the page on which operators sign in with a key. It is in English,
-/// is never indexed by search engines, and has one stylesheet and no script.
+/// The document around a page below <c>/ops</c>, and the page on which operators sign in with a key. It is never
+/// indexed by search engines, and has one stylesheet and no script.
 /// </summary>
 internal static class OpsFrame
 {
@@ -35,7 +35,7 @@ internal static class OpsFrame
         headers[PageHeaderNames.InlineStyles] = StyleHash;
         headers["X-Robots-Tag"] = "noindex";
         var addresses = request.Site.GetAddresses();
-        var hold = addresses.IsOriginal || page.FormToken is null ? null : addresses.Report.Describe();
+        var hold = addresses.IsOriginal || page.FormToken is null ? null : page["hold." + addresses.Report.Role];
         var links = Areas.Select(area =>
             SafeHtml.Format(
                 $"""
@@ -50,17 +50,17 @@ internal static class OpsFrame
             <html lang="{page.Catalog.Language}" dir="{TextDirection.Direction(page.Catalog.Language)}">
             <head>
             <meta charset="utf-8">
-            <title>{title} · {site}</title>
+            <title>{title} {page["separator"]} {site}</title>
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="robots" content="noindex, nofollow">
             <link rel="icon" href="/favicon.svg" type="image/svg+xml">
             <style>{SafeHtml.FromTrusted(Style)}</style>
             </head>
             <body>
-            <a class="skip" href="#main">Skip to content</a>
+            <a class="skip" href="#main">{page["skip"]}</a>
             <header class="ops-bar">
             <p><a class="site-name" href="/">{site}</a></p>
-            <nav aria-label="Operators">{links}</nav>
+            <nav aria-label="{page["operators"]}">{links}</nav>
             {SafeHtml.If(page.FormToken is not null, () => page.Action("sign-out", "signOut"))}
             </header>
             <main id="main" class="ops">
@@ -80,21 +80,20 @@ internal static class OpsFrame
         var hasNewsroom = request.Context.RequestServices.GetRequiredService<IConfiguration>().HasNewsroom();
         var area = FindArea(request) ?? Areas[0];
         request.Context.Response.StatusCode = status;
-        return request.Show("Sign in", _ =>
+        return request.Show(request.Page["signIn"], page =>
             SafeHtml.Format(
                 $"""
-                <div class="heading"><h1>Sign in</h1>
-                <p class="quiet">Use an API key of this site. The first one is in the file <code>api-key</code>
-                of the data folder.</p></div>
+                <div class="heading"><h1>{page["signIn"]}</h1>
+                <p class="quiet">{page["signIn.about"]}</p></div>
                 {OpsPage.Notice(problem, bad: true)}
                 <form class="card" method="post" action="/ops/sign-in"><div class="line">
-                <label class="field">Key<input name="key" type="password" autocomplete="current-password" required>
-                </label><button class="primary">Sign in</button>
+                <label class="field">{page["signIn.key"]}<input name="key" type="password"
+                autocomplete="current-password" required>
+                </label><button class="primary">{page["signIn"]}</button>
                 </div></form>
                 {SafeHtml.If(hasNewsroom, () => SafeHtml.Format(
                     $"""
-                    <p>With an account you need no key:
-                    <a href="/newsroom/{(area == "review" ? "inbox" : area)}">open this page in the newsroom</a>.</p>
+                    <p><a href="/newsroom/{(area == "review" ? "inbox" : area)}">{page["signIn.account"]}</a></p>
                     """
                 ))}
                 """

@@ -3,6 +3,7 @@ using Broadsheet.Api;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Localization;
 
 namespace Broadsheet.Admin.Ops;
 
@@ -37,24 +38,28 @@ internal static class OpsRoutes
     {
         var context = request.Context;
         if (!OperatorSessionService.IsSameSite(context.Request))
-            return OpsFrame.ShowSignIn(request, "The form was sent by another site. Sign in here.", 403);
+            return OpsFrame.ShowSignIn(request, request.Page["signIn.otherSite"], 403);
         if (sessions.IsLocked(context))
             return ShowLocked(request);
         var form = await RequestForm.ReadFieldsAsync(context.Request, FormLimit.SignIn);
         if (!form.Ok)
-            return OpsFrame.ShowSignIn(request, form.Problem.Detail, form.Problem.Status);
+            return OpsFrame.ShowSignIn(
+                request,
+                request.NewsroomTexts.Translate(form.Problem).Detail,
+                form.Problem.Status
+            );
         return await sessions.SignInAsync(context, form.Value["key"]) switch
         {
             SignInOutcome.Done => Results.Redirect(FirstPage),
             SignInOutcome.TooManyAttempts => ShowLocked(request),
-            _ => OpsFrame.ShowSignIn(request, "This key is not valid. Check that you copied all of it.", 401),
+            _ => OpsFrame.ShowSignIn(request, request.Page["signIn.wrong"], 401),
         };
     }
 
     private static IResult ShowLocked(OpsRequest request)
     {
         request.Context.Response.Headers.RetryAfter = "600";
-        return OpsFrame.ShowSignIn(request, "Too many wrong keys. Try again in ten minutes.", 429);
+        return OpsFrame.ShowSignIn(request, request.Page["signIn.wait"], 429);
     }
 
     // Reads the form within its limit and requires the session's token in it. Newsroom has checked the origin itself.
@@ -77,9 +82,7 @@ internal static class OpsRoutes
             request.IsFromNewsroom
             || OperatorSessionService.IsOwnForm(context, request.Page.FormToken!, form.Value["proof"])
             ? await next(invocation)
-            : Refuse(
-                new("The form did not come from this page, or you have signed in again since you opened it.", 403)
-            );
+            : Refuse(new Problem(request.Page["refused.form"], 403));
 
         IResult Refuse(Problem problem) =>
             request.Show(

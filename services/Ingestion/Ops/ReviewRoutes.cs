@@ -31,7 +31,11 @@ internal static class ReviewRoutes
         var items = found.Value ?? [];
         problem ??= found.Problem;
         var next = items.Count > PageSize ? ReviewDesk.GetCursor(items[PageSize - 1]) : null;
-        return ops.Show("Review", page => ReviewView.List(page, state, [.. items.Take(PageSize)], next), problem);
+        return ops.Show(
+            ops.Page["review.title"],
+            page => ReviewView.List(page, state, [.. items.Take(PageSize)], next),
+            problem
+        );
     }
 
     private static async Task<IResult> ShowAsync(string id, OpsRequest ops, ReviewDesk desk, Problem? problem)
@@ -40,12 +44,19 @@ internal static class ReviewRoutes
             return await ListAsync(
                 ops,
                 desk,
-                problem ?? new Problem("This item is not in review any more.", StatusCodes.Status404NotFound)
+                problem
+                    ?? new Problem("This item is not in review any more.", StatusCodes.Status404NotFound).WithCode(
+                        "notFound"
+                    )
             );
         var stored = await ops
             .Context.RequestServices.GetRequiredService<IAcceptanceStore>()
             .FindAsync(id, ops.Aborted);
-        return ops.Show("Review", page => ReviewView.Details(page, item, isUpdate: stored is not null), problem);
+        return ops.Show(
+            ops.Page["review.title"],
+            page => ReviewView.Details(page, item, isUpdate: stored is not null),
+            problem
+        );
     }
 
     private static async Task<IResult> ReleaseAsync(string id, OpsRequest ops, ReviewDesk desk)
@@ -53,9 +64,19 @@ internal static class ReviewRoutes
         var form = ops.Form;
         var time = WallTime.Parse(form["time"].ToString(), ops.Site.FindZone());
         if (form.ContainsKey("time") && time is null)
-            return await ShowAsync(id, ops, desk, new Problem("Choose the day and the time of the release."));
+            return await ShowAsync(
+                id,
+                ops,
+                desk,
+                new Problem("Choose the day and the time of the release.").WithCode("review.needsTime").At("time")
+            );
         if (time <= ops.Page.Now)
-            return await ShowAsync(id, ops, desk, new Problem("This time has passed. Choose a later one."));
+            return await ShowAsync(
+                id,
+                ops,
+                desk,
+                new Problem("This time has passed. Choose a later one.").WithCode("timePassed").At("time")
+            );
         var embargo = time ?? (await desk.FindAsync(id, ops.Aborted))?.Pending?.Article.Embargo;
         var report = await desk.ReleaseAsync(
             id,

@@ -15,18 +15,20 @@ internal static class ReviewView
     {
         var isWaiting = state == ReviewItem.Waiting;
         var summary =
-            !isWaiting ? "A rejected item can still be released, until it is deleted."
-            : items.Count == 0 ? "Nothing waits for review."
-            : "Readers see none of these items until you release them. The oldest is first.";
-        var (otherPath, other) = isWaiting ? ("?state=rejected", "Rejected items") : ("", "Waiting items");
+            !isWaiting ? page["review.aboutRejected"]
+            : items.Count == 0 ? page["review.empty"]
+            : page["review.about"];
+        var (otherPath, other) = isWaiting
+            ? ("?state=rejected", page["review.rejected"])
+            : ("", page["review.waiting"]);
         return SafeHtml.Format(
             $"""
-            <div class="heading"><h1>{(isWaiting ? "Review" : "Rejected items")}</h1>
+            <div class="heading"><h1>{(isWaiting ? page["review.title"] : page["review.rejected"])}</h1>
             <p class="quiet">{summary} <a href="/ops/review{otherPath}">{other}</a></p></div>
             {OpsPage.Notice(page.Problem?.Detail, bad: true)}{OpsPage.Notice(page.Done)}
             <ul class="sources">{items.Select(item => Row(page, item))}</ul>
             {SafeHtml.If(next is not null, () =>
-                SafeHtml.Format($"""<p><a href="/ops/review?state={state}&amp;after={next}">More items</a></p>""")
+                SafeHtml.Format($"<p>{page.Link($"review?state={state}&after={next}", page["review.more"])}</p>")
             )}
             """
         );
@@ -49,26 +51,26 @@ internal static class ReviewView
             <div class="heading"><h1 lang="{article.Language}" dir="auto">{article.Headline}</h1>
             <p class="quiet">{Facts(page, item)}</p></div>
             {OpsPage.Notice(page.Problem?.Detail, bad: true)}
-            {OpsPage.Notice(item.Decision is null ? null : "Rejected. " + item.Decision)}
-            {Section("Reasons for the review", pending.Doubts.Select(Line))}
-            {Section("Notes to editors", notes.Select(Line))}
+            {OpsPage.Notice(item.Decision is null ? null : page["review.decision", item.Decision])}
+            {Section(page["review.reasons"], pending.Doubts.Select(Line))}
+            {Section(page["review.notes"], notes.Select(Line))}
             {SafeHtml.If(isUpdate, () =>
-                SafeHtml.Format($"""<p>It updates <a href="/articles/{item.Id}">an article</a>, if released.</p>""")
+                SafeHtml.Format($"""<p><a href="/articles/{item.Id}">{page["review.update"]}</a></p>""")
             )}
             {SafeHtml.If(item.Candidates is [], () =>
-                SafeHtml.FromTrusted("<p>No article was found that it may mean.</p>")
+                SafeHtml.Format($"<p>{page["review.noCandidate"]}</p>")
             )}
-            {Section("Articles that it may mean", (item.Candidates ?? []).Select(Candidate))}
-            {SafeHtml.If(item.Candidates is not null, () => SafeHtml.FromTrusted(
-                """
-                <p class="prose wait">A release publishes the text below and withdraws nothing. If it is a kill, kill
-                the article that it means, then reject this item.</p>
+            {Section(page["review.candidates"], (item.Candidates ?? []).Select(Candidate))}
+            {SafeHtml.If(item.Candidates is not null, () => SafeHtml.Format(
+                $"""
+                <p class="prose wait">{page["review.killHelp"]}</p>
                 """
             ))}
-            {Section("Removed or changed", pending.Changes.Select(Line))}
-            <section class="prose"><h2>Text</h2><div class="card panel" lang="{article.Language}" dir="auto">
+            {Section(page["review.changes"], pending.Changes.Select(Line))}
+            <section class="prose"><h2>{page["review.text"]}</h2>
+            <div class="card panel" lang="{article.Language}" dir="auto">
             {paragraphs.Select(text => SafeHtml.Format($"<p>{text}</p>"))}</div></section>
-            {Section("Pictures, video and audio", ListMedia(article).Select(Line))}
+            {Section(page["review.media"], ListMedia(article).Select(Line))}
             {SafeHtml.If(!item.IsSuperseded, () => Forms(page, item))}
             """
         );
@@ -78,24 +80,25 @@ internal static class ReviewView
     {
         var release =
             item.Pending!.Article.Embargo is { } end && end > page.Now
-                ? $"Release for {page.Date(end)}, when its embargo ends"
-                : "Release now";
+                ? page["review.releaseFor", page.Date(end)]
+                : page["review.release"];
         return SafeHtml.Format(
             $"""
-            <section class="prose"><h2>Decide</h2>
+            <section class="prose"><h2>{page["review.decide"]}</h2>
             {Form("release", SafeHtml.Format(
                 $"""<button class="{(item.Candidates is null ? "primary" : "")}">{release}</button>"""
             ))}
             {Form("release", SafeHtml.Format(
                 $"""
-                <label class="field">Or at a time ({page.Zone.Id})<input type="datetime-local" name="time" required>
-                </label><button>Schedule</button>
+                <label class="field">{page["review.time", page.Zone.Id]}
+                <input type="datetime-local" name="time" required>
+                </label><button>{page["review.schedule"]}</button>
                 """
             ))}
-            {SafeHtml.If(item.State == ReviewItem.Waiting, () => Form("reject", SafeHtml.FromTrusted(
-                """
-                <label class="field">Reason to reject it (optional)<input name="reason" maxlength="1000"></label>
-                <button>Reject</button>
+            {SafeHtml.If(item.State == ReviewItem.Waiting, () => Form("reject", SafeHtml.Format(
+                $"""
+                <label class="field">{page["review.reason"]}<input name="reason" maxlength="1000"></label>
+                <button>{page["review.reject"]}</button>
                 """
             )))}
             </section>
@@ -126,7 +129,7 @@ internal static class ReviewView
     private static SafeHtml Line(string text) => SafeHtml.Format($"""<li dir="auto">{text}</li>""");
 
     private static SafeHtml Candidate(KillCandidate candidate) =>
-        SafeHtml.Format($"""<li><a href="{candidate.Path}">{candidate.Headline}</a> · {candidate.Id}</li>""");
+        SafeHtml.Format($"""<li><a href="{candidate.Path}">{candidate.Headline}</a> ({candidate.Id})</li>""");
 
     private static SafeHtml Section(string title, IEnumerable<SafeHtml> lines) =>
         SafeHtml.If(lines.Any(), () =>

@@ -116,15 +116,16 @@ internal static partial class SourceView
             {page.Field("section", "sources.section", string.Join(" / ", source.Section))}
             {page.Field("language", "sources.language", source.Language)}
             {page.Field("rights", "sources.rights", source.Rights)}
-            {page.Field("every", "sources.every", $"{source.PollEveryMinutes}", "inputmode=numeric dir=ltr")}</div>
+            {page.Field("every", "sources.every", $"{source.PollEveryMinutes}",
+                "inputmode=numeric dir=ltr data-field=pollEveryMinutes")}</div>
             {page.Field("priority", "sources.priority", priority, "dir=ltr")}
             {CredentialFields(page)}
             {SafeHtml.If(source.HasCredentials, () =>
                 page.Choice("forget", "yes", page["sources.forget"], hint: page["sources.kept"])
             )}
             {SourcePolicyFields.Render(page, source.Policy, source.Profile)}
-            {page.Lines("alternates", "sources.alternates", source.AlternateAddresses)}
-            {page.Lines("rules", "sources.rules", rules)}
+            {page.Lines("alternates", "sources.alternates", source.AlternateAddresses, "alternateAddresses")}
+            {page.Lines("rules", "sources.rules", rules, "sectionRules")}
             {page.Choice("full", "yes", page["sources.full"], source.FullContent)}{page.Button("save")}
             """
         );

@@ -108,11 +108,12 @@ public sealed record OpsPage(DateTimeOffset Now)
             """
         );
 
-    public SafeHtml Lines(string name, string key, IEnumerable<string> lines) =>
+    public SafeHtml Lines(string name, string key, IEnumerable<string> lines, string? apiField = null) =>
         SafeHtml.Format(
             $"""
             <label class="field">{this[key]}
-            <textarea name="{name}" rows="3" dir="auto">{GetValue(name, string.Join('\n', lines))}</textarea></label>
+            <textarea name="{name}" data-field="{apiField ?? name}" rows="3" dir="auto"
+            >{GetValue(name, string.Join('\n', lines))}</textarea></label>
             """
         );
 

@@ -3,6 +3,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Localization;
 using Broadsheet.Site;
 using Broadsheet.Text;
+using Broadsheet.Text.Html;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Api.Ops;
@@ -30,6 +32,9 @@ public sealed class OpsRequest(HttpContext context)
     /// <summary>Whether Newsroom sends the request for a person whom it has signed in.</summary>
     public bool IsFromNewsroom => context.Features.Get<ApiKeyRecord>() is not null;
 
+    /// <summary>The texts that these pages share with the newsroom, such as those of problems.</summary>
+    public TextCatalog NewsroomTexts => Site.GetTexts().Open(TextSet.Newsroom, context.Request.ListLanguages());
+
     public OpsPage Page =>
         new(context.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
         {
@@ -53,8 +58,19 @@ public sealed class OpsRequest(HttpContext context)
     /// <param name="refills">Whether the page has the rejected form, so that its fields keep what was typed.</param>
     public IResult Show(string title, Func<OpsPage, SafeHtml> view, Problem? problem = null, bool refills = false)
     {
+        if (problem is not null)
+            problem = NewsroomTexts.Translate(problem);
         var page = Page with { Done = DescribeDone(), Problem = problem };
         var content = view(refills && problem is not null ? page with { Entered = Form } : page);
+        if (problem is not null && RequestForm.FindField(context, problem) is { } field)
+        {
+            var error = new FieldError(field, problem.Detail)
+            {
+                Action = page.Root + context.Request.Path.Value!["/ops".Length..],
+                FindSent = name => context.Features.Get<IFormFeature>()?.Form?[name],
+            };
+            content = SafeHtml.FromTrusted(error.PlaceIn(content.ToString()));
+        }
         context.Response.Headers.CacheControl = "no-store";
         if (IsFromNewsroom)
             context.Response.Headers[OpsHeaders.Title] = Uri.EscapeDataString(title);

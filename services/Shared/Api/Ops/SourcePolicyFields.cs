@@ -29,7 +29,7 @@ public static class SourcePolicyFields
 
     public static string Describe(OpsPage page, string? policy, string? profile) =>
         GetPolicyLabel(page, policy)
-        + (profile is null ? "" : $" · {page["profile"]}: {GetProfileLabel(page, profile)}");
+        + (profile is null ? "" : $" {page["separator"]} {page["profile"]}: {GetProfileLabel(page, profile)}");
 
     private static string GetPolicyLabel(OpsPage page, string? policy) =>
         policy switch
