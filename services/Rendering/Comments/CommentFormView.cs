@@ -6,6 +6,7 @@ using Broadsheet.Rendering.Templates;
 using Broadsheet.Site.Comments;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Rendering.Comments;
 
@@ -65,20 +66,35 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
                 .Replace("{limit}", Strings.FormatNumber(form.Limit), StringComparison.Ordinal)
             : null;
         var title = Strings.Texts[key];
+        var main = RenderFrame(
+            Strings,
+            title,
+            article,
+            notice,
+            SafeHtml.Join([RenderObstacle(), content, RenderScript()])
+        );
+        if (FindInvalidField() is { } field)
+            main = SafeHtml.FromTrusted(new FieldError(field, notice!).PlaceIn(main.ToString()));
         return new()
         {
             Strings = Strings,
             Title = title,
             Styles = [CommentLinks.Style],
-            Main = RenderFrame(
-                Strings,
-                title,
-                article,
-                notice,
-                SafeHtml.Join([RenderObstacle(), content, RenderScript()])
-            ),
+            Main = main,
         };
     }
+
+    private string? FindInvalidField() =>
+        form.Notice switch
+        {
+            CommentNotice.TooLong when form is { Step: CommentStep.Contact, Limit: CommentLimits.NoteLength } =>
+                "passage",
+            CommentNotice.Empty or CommentNotice.TooLong => "text",
+            CommentNotice.NeedsName => "name",
+            CommentNotice.NeedsReason => "reason",
+            CommentNotice.BadAddress => "email",
+            _ => null,
+        };
 
     private string? GetField(string name) => form.Fields.GetValueOrDefault(name);
 

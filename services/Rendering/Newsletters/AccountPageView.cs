@@ -5,6 +5,7 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Rendering.Newsletters;
 
@@ -40,21 +41,33 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             _ => new MemberPageView(context, view, stories).Render(RenderChoices),
         };
         var notice = view.Notice is { } known ? Describe(known) : null;
+        var main = Component.Render(
+            "account",
+            new
+            {
+                title,
+                notice,
+                content,
+            }
+        );
+        if (FindInvalidField() is { } field)
+            main = SafeHtml.FromTrusted(new FieldError(field, notice!).PlaceIn(main.ToString()));
         return new()
         {
             Strings = Strings,
             Title = title,
-            Main = Component.Render(
-                "account",
-                new
-                {
-                    title,
-                    notice,
-                    content,
-                }
-            ),
+            Main = main,
         };
     }
+
+    private string? FindInvalidField() =>
+        view.Notice switch
+        {
+            AccountNotice.BadEmail or AccountNotice.BadAddress => "email",
+            AccountNotice.BadCode => "code",
+            AccountNotice.BadAmount => "amount",
+            _ => null,
+        };
 
     private string GetUrl(string path) => AccountPaths.WithToken(path, Token);
 

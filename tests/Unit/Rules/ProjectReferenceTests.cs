@@ -52,7 +52,7 @@ public sealed class ProjectReferenceTests
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores Text", ""),
         ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
         ["services/Rendering"] = (
-            "Clients Contracts Hosting Imaging Site Stores Themes Web",
+            "Clients Contracts Hosting Imaging Site Stores Text Themes Web",
             "AngleSharp Fluid.Core Markdig System.IO.Hashing"
         ),
         ["services/Newsroom"] = (
