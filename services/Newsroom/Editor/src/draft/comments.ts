@@ -1,6 +1,6 @@
 import { TextSelection, type Transaction } from 'prosemirror-state';
 import { find, h } from '../page/dom';
-import { t } from '../page/text';
+import { locale, t } from '../page/text';
 import { schema } from '../text';
 import { type Comment, createId } from './model';
 import type { Panel } from './panel';
@@ -97,7 +97,7 @@ export class Comments {
     if (focused) document.getElementById(focused)?.focus();
     const count = find('#comment-count');
     count.hidden = open.length === 0;
-    setText(count, open.length.toLocaleString(document.documentElement.lang));
+    setText(count, open.length.toLocaleString(locale));
   }
 
   private createThread(thread: Comment, replies: Comment[]): HTMLElement {

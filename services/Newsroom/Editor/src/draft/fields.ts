@@ -42,8 +42,10 @@ export function bindFields(view: EditorView, timeZone: string): () => void {
       return () => (control.checked = read(name) === tickedValues[name]);
     }
     const separator = separators[name];
-    control.oninput = () =>
-      write(name, separator ? split(control.value, separator.trim() || separator) : control.value.trim());
+    control.oninput = () => {
+      const typed = name === 'slug' ? respell(control.value, view.dom.lang) : control.value;
+      write(name, separator ? split(typed, separator.trim() || separator) : typed.trim());
+    };
     const display = () => {
       // The field that is being typed in keeps its spaces and its cursor.
       if (control === document.activeElement && !(control instanceof HTMLSelectElement)) return;
@@ -70,6 +72,12 @@ export function bindFields(view: EditorView, timeZone: string): () => void {
     shown = view.state.doc.attrs;
     for (const display of displays) display();
   };
+}
+
+// The API only drops the accents of a given slug, so that a program that sends one again does not move its URL.
+function respell(slug: string, language: string): string {
+  if (language.split('-')[0] !== 'de' || slug.includes('/')) return slug;
+  return slug.normalize().toLowerCase().replaceAll('ä', 'ae').replaceAll('ö', 'oe').replaceAll('ü', 'ue');
 }
 
 // A stored time has an offset. A typed one has none, and is in the publication's zone.

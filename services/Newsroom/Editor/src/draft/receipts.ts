@@ -1,6 +1,6 @@
 import { h } from '../page/dom';
 import { request } from '../page/request';
-import { t } from '../page/text';
+import { locale, t } from '../page/text';
 import { type Session, setText } from './session';
 
 /** The response to publishing, see PublishReport.cs. */
@@ -70,7 +70,7 @@ export function showReceipts(dialog: HTMLDialogElement, session: Session, report
         if (done)
           setText(
             time,
-            new Date(done).toLocaleTimeString(document.documentElement.lang, {
+            new Date(done).toLocaleTimeString(locale, {
               timeZone: session.start.timeZone,
               hourCycle: 'h23',
             }),

@@ -1,6 +1,7 @@
 import type { EditorView } from 'prosemirror-view';
 import { find } from '../page/dom';
 import { request } from '../page/request';
+import { locale } from '../page/text';
 import type { Draft, DraftText } from './model';
 
 /** The data that the server puts into the page, see EditorPage.razor. */
@@ -48,8 +49,7 @@ export class Session {
   formatTime(time: string): string {
     const { timeZone } = this.start;
     // The server's pages put the day first.
-    const { lang } = document.documentElement;
-    return new Date(time).toLocaleString(lang === 'en' ? 'en-GB' : lang, {
+    return new Date(time).toLocaleString(locale === 'en' ? 'en-GB' : locale, {
       timeZone,
       dateStyle: 'medium',
       timeStyle: 'short',

@@ -6,6 +6,12 @@ export type TextValues = string | number | Record<string, string | number>;
 // The server puts the UI text that a page's scripts need into an attribute, because the CSP allows no inline script.
 const texts = JSON.parse(document.body.dataset["text"] ?? "{}") as Record<string, string | PluralForms | undefined>;
 
+/** The page's language with the digits that the server writes, which differ from a browser's for Arabic. */
+export const locale = new Intl.Locale(
+  document.documentElement.lang || "en",
+  document.body.dataset["zero"] === "٠" ? { numberingSystem: "arab" } : {},
+).toString();
+
 /** Adds the UI text that came with a part of the page. */
 export function addTexts(part: HTMLElement): void {
   Object.assign(texts, JSON.parse(part.dataset["text"] ?? "{}"));
@@ -17,5 +23,5 @@ export function t(key: string, values: TextValues = ""): string {
   let text = texts[key] ?? key;
   if (typeof text === "object")
     text = text[new Intl.PluralRules(text.language).select(Number(findValue("count")))] ?? text.other;
-  return text.replace(/\{(\w+)\}/g, (_, name: string) => findValue(name).toLocaleString(document.documentElement.lang));
+  return text.replace(/\{(\w+)\}/g, (_, name: string) => findValue(name).toLocaleString(locale));
 }
