@@ -43,7 +43,7 @@ public sealed class MediaPageTests(BrowserFixture browser) : IClassFixture<Brows
             )
         );
         await Expect(page.Locator("#uploads")).ToContainTextAsync("3 of 4 uploaded. 1 failed.");
-        await Expect(page.Locator("#uploads [data-state=failed]")).ToContainTextAsync("Give a JPEG");
+        await Expect(page.Locator("#uploads [data-state=failed]")).ToContainTextAsync("in the format JPEG");
         await Expect(page.Locator("#uploads video")).ToHaveCountAsync(1);
         await Expect(page.Locator(".library-grid")).ToContainTextAsync("author-lena-abernathy.webp");
         await tab.CheckAsync("media");

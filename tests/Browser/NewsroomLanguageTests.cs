@@ -1,3 +1,4 @@
+using Broadsheet.Localization;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Languages;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -60,6 +61,63 @@ public sealed class NewsroomLanguageTests(BrowserFixture browser) : IClassFixtur
             await Assertions.Expect(tab.Page.Locator("fieldset input:visible")).ToHaveCountAsync(expected.First);
         }
         await tab.Page.AssertFitsAsync("language-search-" + language);
+    }
+
+    [Theory, InlineData("de"), InlineData("ar")]
+    public async Task An_error_stands_at_its_field_in_the_persons_language_and_the_API_keeps_English(string language)
+    {
+        await using var tab = await NewsroomPage.OpenAsync(
+            browser,
+            "administrator",
+            "/newsroom/settings/navigation",
+            390,
+            language: language
+        );
+        await tab.Page.Locator("#field-links [data-row=add]").ClickAsync();
+        await tab.Page.Locator("[name='links.name']").Last.FillAsync("Impressum");
+        await tab.Page.Locator("[name='links.address']").Last.FillAsync("impressum");
+        await tab.Page.Locator("#settings .primary").Last.ClickAndWaitAsync();
+
+        var error = tab.Page.Locator("label:has([name='links.address']:focus) [role=alert]");
+        await Assertions
+            .Expect(error)
+            .ToHaveTextAsync(TextLibrary.BuiltIn.Open(TextSet.Newsroom, language)["problem.link"]);
+        await Assertions.Expect(error).ToBeInViewportAsync();
+        await tab.CheckAsync("language-error-" + language);
+        var reply = await ApiCall.SendAsync(
+            browser.Site,
+            "PATCH /api/site/settings",
+            new { rights = new string('x', 501) }
+        );
+        Assert.Equal("rights: the text has 501 characters; shorten it to 500.", reply["detail"]);
+        Assert.Equal("tooLong rights 500", $"{reply["code"]} {reply["field"]} {reply["arguments.count"]}");
+    }
+
+    [Fact]
+    public async Task A_typed_slug_and_a_new_static_page_spell_out_German_umlauts()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator");
+        var draft = await tab.Person.PostJsonAsync("/newsroom/api/drafts", new { article = new { language = "de" } });
+        await tab.Page.GotoAsync($"/newsroom/drafts/{draft["id"]}");
+        var slug = tab.Page.Locator("[name=slug]");
+        await tab.Page.Locator(".text-page").WaitForAsync();
+        await tab.Page.Locator("#toggle-panel").ClickAsync();
+        await slug.EvaluateAsync("field => field.closest('details')?.setAttribute('open', '')");
+        await slug.FillAsync("Schwüle");
+        await slug.BlurAsync();
+        await Assertions.Expect(slug).ToHaveValueAsync("schwuele");
+
+        var page = await ApiCall.SendAsync(
+            browser.Site,
+            "POST /api/site/pages",
+            new
+            {
+                title = "Über uns",
+                language = "de",
+                body = "Ja.",
+            }
+        );
+        Assert.Contains("ueber-uns", page.Text);
     }
 
     [Fact]

@@ -48,7 +48,7 @@ public sealed class NewsroomSettingsTests
         await Expect(preview.Locator(".masthead .name")).ToHaveTextAsync("The Oster Courier");
 
         await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("blue");
-        await Expect(preview.Locator("#failure")).ToContainTextAsync("Colour: blue is not a colour");
+        await Expect(preview.Locator("#failure")).ToContainTextAsync("Colour: Enter a colour such as");
         await page.GetByLabel("Light design", new() { Exact = true }).FillAsync("#1d5a8c");
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Harbour Post");
         await page.GetByLabel("Choose a logo").SetInputFilesAsync(Logo);

@@ -22,7 +22,8 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await page.GetByLabel("Path").FillAsync("search");
         await ClickAsync("Publish");
         await ClickAsync("Publish now");
-        await Expect(page.Locator("#publish [role=alert]")).ToContainTextAsync("the site itself uses /search");
+        await Expect(page.Locator("#publish [role=alert]"))
+            .ToContainTextAsync("The site itself uses the path “/search”");
         await CheckAsync(editor, "page-publish");
         await ClickAsync("Keep editing");
         await page.GetByLabel("Path").FillAsync("paper/team");

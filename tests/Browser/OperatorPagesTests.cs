@@ -87,7 +87,7 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
 
         await page.GetByLabel("Poll every").FillAsync("0");
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();
-        Assert.Contains("between 1 and 1440", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
+        Assert.Contains("from 1 to 1,440", await page.GetByRole(AriaRole.Alert).InnerTextAsync());
         await page.GetByLabel("Poll every").FillAsync("7");
         await page.GetByLabel("Section rules").FillAsync("/sport = Sport\nmarkets = Business / Markets");
         await page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAndWaitAsync();

@@ -62,13 +62,14 @@ internal sealed class IngestionClientFactory(
         ).WriteTo(request);
     }
 
-    private Problem Explain(Problem problem, Actor actor)
+    private Problem Explain(Problem problem, Actor? actor)
     {
         if (problem == IngestionClient.Unavailable)
             return problem with { Detail = text["error.down"] };
         // The API speaks of keys. A person's role was checked before, so the section is the reason.
         if (problem.Status == StatusCodes.Status403Forbidden && actor is { Authorization: null, Sections: not null })
             return problem with { Detail = text["error.section"] };
-        return problem;
+        // A program gets the English detail and the code.
+        return actor?.Authorization is null ? text.Translate(problem) : problem;
     }
 }

@@ -55,14 +55,13 @@ internal sealed class CommentSettingsForms(
     }
 
     private async Task<IResult> ShowAsync(CommentSettings settings, Problem? problem) =>
-        PageResults.Render<CommentSettingsPage>(
+        PageResults.RenderForm<CommentSettingsPage>(
             new
             {
                 Settings = settings,
                 Sections = (await site.Terms(TermKind.Section).ListAsync(MaxSections)).Value?.Items ?? [],
-                Error = problem?.Detail,
                 IsSaved = problem is null && context.Request.Query.ContainsKey("saved"),
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
 }

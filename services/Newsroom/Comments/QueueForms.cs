@@ -40,11 +40,12 @@ internal sealed class QueueForms(
             Thread = query.Article is null ? null : (await api.FindThreadAsync(query.Article)).Value,
             Author = query.Author is null ? null : (await api.FindAuthorAsync(query.Author)).Value,
             Done = problem is null ? Read("done") : null,
-            Error = problem?.Detail,
+            Error = problem is null ? null : text.Translate(problem).Detail,
             Unsent = unsent,
             StaffNames = [.. (await people.ListAsync()).Select(person => person.Name)],
         };
-        return PageResults.Render<QueuePage>(new { View = view }, problem?.Status ?? StatusCodes.Status200OK);
+        var page = PageResults.Render<QueuePage>(new { View = view }, problem?.Status ?? StatusCodes.Status200OK);
+        return problem is null ? page : new RejectedForm(problem, _ => page);
     }
 
     /// <summary>The form is posted, so that no URL and no log has a reader's address.</summary>
@@ -116,7 +117,7 @@ internal sealed class QueueForms(
         var stored = await api.WriteAsync(comment);
         if (stored.Problem?.Status == StatusCodes.Status400BadRequest)
             return await ShowAsync(
-                new(text["comments.badLength", text.FormatNumber(CommentLimits.CommentLength)]),
+                new Problem(text["comments.badLength", text.FormatNumber(CommentLimits.CommentLength)]).At("text"),
                 comment
             );
         if (!stored.Ok)

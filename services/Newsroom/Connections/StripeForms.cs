@@ -15,15 +15,7 @@ internal sealed class StripeForms(ConnectionClient audience, ConnectionChanges c
         var state = await audience.ReadStripeAsync();
         if (!state.Ok)
             return PageResults.Error(state.Problem);
-        return PageResults.Render<PaymentsPage>(
-            new
-            {
-                State = state.Value,
-                done,
-                Error = problem?.Detail,
-            },
-            problem?.Status ?? StatusCodes.Status200OK
-        );
+        return PageResults.RenderForm<PaymentsPage>(new { State = state.Value, done }, problem);
     }
 
     public async Task<IResult> SaveAsync(IFormCollection form)
@@ -35,7 +27,7 @@ internal sealed class StripeForms(ConnectionClient audience, ConnectionChanges c
         var order = new StripeOrder { Key = form.GetText("key"), WebhookSecret = form.GetText("webhookSecret") };
         var changed = await (isRemoval ? audience.DisconnectStripeAsync() : audience.ConnectStripeAsync(order));
         if (changed.Problem is { Status: StatusCodes.Status400BadRequest } refusal)
-            return await ShowAsync(null, new(text[refusal.Detail]));
+            return await ShowAsync(null, refusal with { Detail = text[refusal.Detail] });
         if (!changed.Ok)
             return await ShowAsync(null, changed.Problem);
 

@@ -54,10 +54,7 @@ internal static class SetupEndpoints
     {
         var added = await api.Operations.AddSourceAsync(form.GetText("address"), form.ContainsKey("review"));
         if (!added.Ok)
-            return PageResults.Render<SetupPage>(
-                new { Typed = form, Error = added.Problem.Detail },
-                added.Problem.Status
-            );
+            return PageResults.RenderForm<SetupPage>(new { Typed = form }, added.Problem);
         await audit.RecordAsync(actor, "source.added", added.Value.Name);
         return Results.Redirect("/newsroom/setup?done=sourceAdded");
     }
@@ -66,10 +63,7 @@ internal static class SetupEndpoints
     {
         var samples = await api.Operations.ListSamplesAsync();
         return samples.Ok
-            ? PageResults.Render<SamplesPage>(
-                new { Samples = samples.Value, Error = failure?.Detail },
-                failure?.Status ?? StatusCodes.Status200OK
-            )
+            ? PageResults.RenderForm<SamplesPage>(new { Samples = samples.Value }, failure)
             : PageResults.Error(failure ?? samples.Problem);
     }
 

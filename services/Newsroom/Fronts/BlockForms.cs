@@ -107,15 +107,14 @@ internal sealed class BlockForms(
         string words = "",
         Problem? problem = null
     ) =>
-        PageResults.Render<BlockPage>(
+        PageResults.RenderForm<BlockPage>(
             new
             {
                 Front = front,
                 Block = block,
                 Key = key,
                 Words = words,
-                Error = problem?.Detail,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
 }

@@ -45,11 +45,11 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
     private Result<ArticleAction> ReadTime(IFormCollection form, Func<DateTimeOffset, ArticleAction> create) =>
         WallTime.Parse(form["time"].ToString(), site.Value.FindZone()) is { } chosen && chosen > time.GetUtcNow()
             ? create(chosen)
-            : new Problem(text["history.needsTime"]);
+            : new Problem(text["history.needsTime"]).At("time");
 
     private Result<ArticleAction> ReadNote(IFormCollection form, Func<ArticleNoteKind, string, ArticleAction> create) =>
         ReadKind<ArticleNoteKind>(form) is not { } kind || ReadText(form, "text") is not { } note
-            ? new Problem(text["history.needsNote"])
+            ? new Problem(text["history.needsNote"]).At("text")
         : CheckLength(form, "text", MaxNote) is { } problem ? problem
         : create(kind, note);
 
@@ -72,13 +72,13 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
 
     private Result<ArticleAction> ReadKill(IFormCollection form) =>
         ReadKind<KillKind>(form) is not { } kind || ReadText(form, "reason") is not { } reason
-            ? new Problem(text["kill.needsReason"])
+            ? new Problem(text["kill.needsReason"]).At("reason")
         : (CheckLength(form, "reason", MaxReason) ?? CheckLength(form, "note", MaxReason)) is { } problem ? problem
-        : !form.ContainsKey("confirm") ? new Problem(text["kill.needsConfirmation"])
+        : !form.ContainsKey("confirm") ? new Problem(text["kill.needsConfirmation"]).At("confirm")
         : ArticleAction.Kill(kind, reason, ReadText(form, "note"));
 
     private Problem? CheckLength(IFormCollection form, string field, int limit) =>
-        ReadText(form, field)?.Length > limit ? new Problem(text["history.tooLong", limit]) : null;
+        ReadText(form, field)?.Length > limit ? new Problem(text["history.tooLong", limit]).At(field) : null;
 
     private static string? ReadText(IFormCollection form, string field) =>
         form[field].ToString().ReplaceLineEndings(" ").Trim() is { Length: > 0 } value ? value : null;

@@ -90,7 +90,7 @@ internal sealed class HistoryPages(
     {
         var erased = form.ContainsKey("confirm")
             ? await stored.EraseAsync(id)
-            : new Problem(text["erase.needsConfirmation"]);
+            : new Problem(text["erase.needsConfirmation"]).At("confirm");
         return erased.Ok
             ? PageResults.Render<ErasedPage>(new { Report = erased.Value })
             : await RejectAsync((await stored.FindAsync(id)).Value, "erase", form, erased.Problem);
@@ -104,11 +104,13 @@ internal sealed class HistoryPages(
     )
     {
         var rejection = new Feedback("bad", problem.Detail) { Action = name, Form = form };
-        return problem.Status >= 500 ? PageResults.Render<RetryPage>(new { Feedback = rejection }, problem.Status)
+        var page =
+            problem.Status >= 500 ? PageResults.Render<RetryPage>(new { Feedback = rejection }, problem.Status)
             : current is null ? PageResults.Error(problem)
             : name == "kill" && current.State != ArticleStates.Killed
                 ? PageResults.Render<KillPage>(new { Current = current, Feedback = rejection }, problem.Status)
             : await RenderArticleAsync(current, rejection, problem.Status);
+        return new RejectedForm(problem, _ => page);
     }
 
     private async Task<IResult> WithArticleAsync(string id, Func<ArticleOverview, Task<IResult>> respond)

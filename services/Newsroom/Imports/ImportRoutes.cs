@@ -69,15 +69,7 @@ internal static class ImportRoutes
     {
         var list = await api.Imports.ListAsync();
         return list.Ok
-            ? PageResults.Render<ImportListPage>(
-                new
-                {
-                    List = list.Value,
-                    Error = failure?.Detail,
-                    Typed = typed,
-                },
-                failure?.Status ?? StatusCodes.Status200OK
-            )
+            ? PageResults.RenderForm<ImportListPage>(new { List = list.Value, Typed = typed }, failure)
             : PageResults.Error(failure ?? list.Problem);
     }
 
@@ -91,7 +83,7 @@ internal static class ImportRoutes
     {
         var form = await ImportForm.ReadAsync(request);
         if (form?.File is null)
-            return await ShowListAsync(api, new(text["import.error.noFile"]), form);
+            return await ShowListAsync(api, new Problem(text["import.error.noFile"]).At("file"), form);
         var routes = RoutesParameter.Create(form.Routes);
         var job = routes.Ok
             ? await api.Imports.UploadAsync(
@@ -125,15 +117,7 @@ internal static class ImportRoutes
                     return PageResults.Error(page.Problem);
                 notes[kind] = page.Value.Notes;
             }
-        return PageResults.Render<ImportPage>(
-            new
-            {
-                Job = job.Value,
-                Notes = notes,
-                Error = failure?.Detail,
-            },
-            failure?.Status ?? StatusCodes.Status200OK
-        );
+        return PageResults.RenderForm<ImportPage>(new { Job = job.Value, Notes = notes }, failure);
     }
 
     private static async Task<IResult> DownloadReportAsync(string id, IngestionClient api)

@@ -12,12 +12,28 @@ internal static class PageResults
         where T : IComponent =>
         new RazorComponentResult<T>(parameters ?? new { }) { StatusCode = status, PreventStreamingRendering = true };
 
+    /// <summary>Renders a page with a form. Its parameter <c>Error</c> gets the message of the problem.</summary>
+    public static IResult RenderForm<T>(object parameters, Problem? problem)
+        where T : IComponent
+    {
+        if (problem is null)
+            return Render<T>(parameters);
+        return new RejectedForm(problem, message => new RazorComponentResult<T>(
+            new RouteValueDictionary(parameters) { ["Error"] = message }
+        )
+        {
+            StatusCode = problem.Status,
+            PreventStreamingRendering = true,
+        });
+    }
+
     /// <summary>A page that explains a problem, with its status.</summary>
-    public static IResult Error(Problem problem) => Render<ErrorPage>(new { Message = problem.Detail }, problem.Status);
+    public static IResult Error(Problem problem) =>
+        new RejectedForm(problem, message => Render<ErrorPage>(new { message }, problem.Status));
 
     /// <summary>The problem as JSON (RFC 9457).</summary>
     public static IResult ToResult(this Problem problem) =>
-        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.Extensions);
+        TypedResults.Problem(problem.Detail, statusCode: problem.Status, extensions: problem.ListFields());
 
     /// <summary>The value as JSON, or the problem.</summary>
     public static IResult ToResult<T>(this Result<T> result)

@@ -54,6 +54,8 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
     /// <summary>The text of a key that may not exist.</summary>
     public string? Find(string key) => Catalog.Find(key);
 
+    public Contracts.Problem Translate(Contracts.Problem problem) => Catalog.Translate(problem);
+
     /// <summary>The texts whose keys begin with one of the prefixes, as JSON for a script.</summary>
     public string Export(params string[] prefixes) =>
         JsonSerializer.Serialize(

@@ -73,7 +73,7 @@ internal sealed class LegalForms(
     // The settings name the page already, so nobody has to come back after publishing it.
     private async Task<IResult> OpenDraftAsync(string title)
     {
-        var slug = Slug.Create(title);
+        var slug = Slug.Create(Slug.Respell(title, site.Value.Language));
         var pending = await drafts.ListPendingAsync(CancellationToken.None);
         if (pending.FirstOrDefault(one => (string?)DraftArticle.Parse(one.Article)["slug"] == slug) is { } begun)
             return Results.Redirect(begun.GetUrl() + "?legal");
@@ -106,7 +106,7 @@ internal sealed class LegalForms(
         string? ReadField(string name)
         {
             if (form["write"] == prefix + name && FindNewTitle(form) is { } title)
-                return Slug.Create(title);
+                return Slug.Create(Slug.Respell(title, site.Value.Language));
             var value = form[prefix + name].ToString().Trim();
             return value == "" ? null : value;
         }
@@ -120,11 +120,13 @@ internal sealed class LegalForms(
             if (url == "")
                 continue;
             if (!LegalDetails.IsUrl(url))
-                return new(text["legal.badUrl", url]);
+                return new Problem(text["legal.badUrl", url]).At(name);
             if (form[name[..^"Url".Length]].ToString() != "")
-                return new(text["legal.pageAndUrl", url]);
+                return new Problem(text["legal.pageAndUrl", url]).At(name);
         }
-        return settings is { RequiresConsent: true, Main.Terms: null } ? new(text["legal.needsTerms"]) : null;
+        return settings is { RequiresConsent: true, Main.Terms: null }
+            ? new Problem(text["legal.needsTerms"]).At("requiresConsent")
+            : null;
     }
 
     private async Task<IResult> RenderAsync(
@@ -137,16 +139,15 @@ internal sealed class LegalForms(
         var pages = await api.Pages.ListAsync();
         if (!pages.Ok)
             return PageResults.Error(pages.Problem);
-        return PageResults.Render<LegalPage>(
+        return PageResults.RenderForm<LegalPage>(
             new
             {
                 Settings = settings,
                 pages.Value.Pages,
                 Typed = typed,
-                Error = problem?.Detail,
                 IsSaved = isSaved,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 }

@@ -179,20 +179,20 @@ internal sealed class LibraryEditor(
     private Result<MediaChange> CreatePatch(MediaForm form, MediaForm stored)
     {
         if (form is { IsDecorative: true, Alt.Length: > 0 })
-            return new Problem(text["media.altOrDecorative"]);
+            return new Problem(text["media.altOrDecorative"]).At("alt");
         var alt = form.IsDecorative || form.Alt.Length > 0 ? form.Alt : null;
         var patch = new MediaChange(form.Caption, form.Credit, alt, form.Keywords, form.Rights);
         if (form.RightsEnd is { } typed && typed != stored.RightsEnd)
         {
             var end = WallTime.Parse(typed, site.Value.FindZone());
             if (end is null && typed.Length > 0)
-                return new Problem(text["media.badTime"]);
+                return new Problem(text["media.badTime"]).At("rightsEnd");
             patch = patch with { SetsRightsEnd = true, RightsEnd = end };
         }
         if (form.FocusX is not null && (form.FocusX, form.FocusY) != (stored.FocusX, stored.FocusY))
         {
             if ((MediaForm.ParsePercent(form.FocusX), MediaForm.ParsePercent(form.FocusY)) is not ({ } x, { } y))
-                return new Problem(text["media.badFocus"]);
+                return new Problem(text["media.badFocus"]).At("focusX");
             patch = patch with
             {
                 Focus = new() { X = x, Y = y },

@@ -67,15 +67,14 @@ internal static class LibraryRoutes
         var filter = MediaFilter.Read(request.Query);
         var list = await editor.ListAsync(filter);
         return list.Ok
-            ? PageResults.Render<LibraryPage>(
+            ? PageResults.RenderForm<LibraryPage>(
                 new
                 {
                     Filter = filter,
                     List = list.Value,
-                    Error = problem?.Detail,
                     Done = request.Query["done"].ToString(),
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             )
             : PageResults.Error(list.Problem);
     }
@@ -98,15 +97,14 @@ internal static class LibraryRoutes
     {
         var file = await editor.FindAsync(id);
         return file.Ok
-            ? PageResults.Render<MediaPage>(
+            ? PageResults.RenderForm<MediaPage>(
                 new
                 {
                     File = file.Value,
                     Form = typed ?? editor.CreateForm(file.Value.Item),
-                    Error = problem?.Detail,
                     Done = done,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             )
             : PageResults.Error(file.Problem);
     }

@@ -24,15 +24,14 @@ internal sealed class AttentionForms(MemberClient members, TierForms tiers, Audi
     {
         var list = await members.ListAttentionAsync(skip);
         return list.Ok
-            ? PageResults.Render<AttentionPage>(
+            ? PageResults.RenderForm<AttentionPage>(
                 new
                 {
                     List = list.Value,
                     skip,
                     done,
-                    Error = problem?.Detail,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             )
             : PageResults.Error(list.Problem);
     }
@@ -62,7 +61,7 @@ internal sealed class AttentionForms(MemberClient members, TierForms tiers, Audi
                 member,
                 await members.DismissAsync(customer, form.GetText("key"))
             ),
-            _ => new Problem("Press one of the page's buttons."),
+            _ => new Problem("Press one of the page's buttons.").WithCode("incomplete"),
         };
         return problem is null ? Results.Redirect(Url + "?done=settled") : await ShowAsync(0, null, problem);
     }

@@ -8,9 +8,11 @@ namespace Broadsheet.Newsroom.Members;
 /// <summary>Reads the paid tiers of Ghost's content export, with their prices and their products at Stripe.</summary>
 internal static class GhostTiers
 {
-    private static readonly Problem NoExport = new(
+    private static readonly Problem NoExport = new Problem(
         "This is not Ghost's content export. Upload the JSON file from Settings, Import/Export."
-    );
+    )
+        .WithCode("tier.export")
+        .At("export");
 
     public static Result<List<TierOptions>> Read(Stream file)
     {
@@ -29,6 +31,8 @@ internal static class GhostTiers
                 .ToList();
             return tiers is []
                 ? new Problem("The export has no paid tier. For free members, switch on accounts under Members.")
+                    .WithCode("tier.nonePaid")
+                    .At("export")
                 : tiers;
         }
         catch (Exception exception)

@@ -27,16 +27,15 @@ internal sealed class MemberForms(
         var found = await members.ListAsync(query with { Email = query.Email == "" ? null : query.Email });
         return (overview.Problem ?? found.Problem) is { } outage
             ? PageResults.Error(outage)
-            : PageResults.Render<MembersPage>(
+            : PageResults.RenderForm<MembersPage>(
                 new
                 {
                     Overview = overview.Value,
                     Found = found.Value,
                     query,
                     done,
-                    Error = problem?.Detail,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             );
     }
 
@@ -44,15 +43,7 @@ internal sealed class MemberForms(
     {
         var member = await members.FindAsync(id);
         return member.Ok
-            ? PageResults.Render<MemberPage>(
-                new
-                {
-                    Member = member.Value,
-                    done,
-                    Error = problem?.Detail,
-                },
-                problem?.Status ?? StatusCodes.Status200OK
-            )
+            ? PageResults.RenderForm<MemberPage>(new { Member = member.Value, done }, problem)
             : PageResults.Error(member.Problem);
     }
 
@@ -73,7 +64,7 @@ internal sealed class MemberForms(
                 !DateOnly.TryParseExact(typed, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
                 || day == DateOnly.MaxValue
             )
-                return await ShowAsync(id, problem: new(text["members.badDay"]));
+                return await ShowAsync(id, problem: new Problem(text["members.badDay"]).At("lastDay"));
             var local = day.ToDateTime(new(23, 59, 59));
             end = new(local, site.Value.FindZone().GetUtcOffset(local));
         }

@@ -51,8 +51,7 @@ internal sealed class MemberImportForms(
         return PageResults.Render<MemberImportPage>(new { Report = report.Value, order });
     }
 
-    private static IResult Reject(Problem problem) =>
-        PageResults.Render<MemberImportPage>(new { Error = problem.Detail }, problem.Status);
+    private static IResult Reject(Problem problem) => PageResults.RenderForm<MemberImportPage>(new { }, problem);
 
     private static async Task<byte[]> ReadAsync(IFormFile? file)
     {

@@ -26,15 +26,14 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
         var tier = string.IsNullOrEmpty(id) ? new() : current.Value.Settings.Tiers?.FirstOrDefault(one => one.Id == id);
         return tier is null
             ? PageResults.Error(new(text["members.unknownTier"], StatusCodes.Status404NotFound))
-            : PageResults.Render<TierPage>(
+            : PageResults.RenderForm<TierPage>(
                 new
                 {
                     tier,
                     typed,
                     current.Value.Version,
-                    Error = problem?.Detail,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             );
     }
 
@@ -62,7 +61,7 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
         );
         return problem is null
             ? Results.Redirect(MembershipRoutes.Url + "/options?done=saved")
-            : PageResults.Render<MemberOptionsPage>(new { Error = problem.Detail }, problem.Status);
+            : PageResults.RenderForm<MemberOptionsPage>(new { }, problem);
     }
 
     /// <summary>Adds tiers. One that the site has keeps its name and prices, and gains the Stripe products.</summary>
@@ -131,11 +130,13 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
         var currency = form.GetText("currency").ToUpperInvariant();
         var monthly = TypedAmount.Read(form["monthly"], currency);
         var yearly = TypedAmount.Read(form["yearly"], currency);
-        if ((CheckPrice(form.GetText("monthly"), monthly) ?? CheckPrice(form.GetText("yearly"), yearly)) is { } problem)
+        var problem = CheckPrice(form.GetText("monthly"), monthly)?.At("monthly")
+            ?? CheckPrice(form.GetText("yearly"), yearly)?.At("yearly");
+        if (problem is not null)
             return problem;
         var hasTrial = int.TryParse(form["trial"], CultureInfo.InvariantCulture, out var trialDays);
         if (!hasTrial && form.GetText("trial") != "")
-            return new Problem(text["members.badTrial"]);
+            return new Problem(text["members.badTrial"]).At("trial");
         var benefits = form["benefits"]
             .ToString()
             .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
@@ -165,7 +166,7 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
     {
         var patch = ToPatch(fields);
         if ((await api.Settings.ChangeAsync(patch, version)).Problem is { } problem)
-            return SettingsForm.Translate(problem, text);
+            return SettingsForm.ExplainConflict(problem, text);
         await audit.RecordAsync(
             actor,
             "settings.changed",

@@ -58,15 +58,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
         var stored = current.Value.Settings.Newsletters!.FirstOrDefault(newsletter => newsletter.Id == id);
         if ((typed ?? (id is null ? new() : stored)) is not { } shown)
             return PageResults.Error(new(text["newsletters.unknown"], StatusCodes.Status404NotFound));
-        return PageResults.Render<NewsletterPage>(
-            new
-            {
-                Newsletter = shown,
-                current.Value.Version,
-                Error = problem?.Detail,
-            },
-            problem?.Status ?? StatusCodes.Status200OK
-        );
+        return PageResults.RenderForm<NewsletterPage>(new { Newsletter = shown, current.Value.Version }, problem);
     }
 
     private async Task<IResult> SaveAsync(IFormCollection form)
@@ -90,7 +82,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
         }
         return saved.Ok
             ? Results.Redirect(NewsletterRoutes.Url + "?done=saved")
-            : await ShowAsync(null, Read(form), SettingsForm.Translate(saved.Problem, text));
+            : await ShowAsync(null, Read(form), SettingsForm.ExplainConflict(saved.Problem, text));
     }
 
     private async Task<IResult> SwitchAsync(IFormCollection form)
@@ -98,7 +90,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
         var saved = await ChangeAsync("notifications", form.ContainsKey("on"), version: 0);
         return saved.Ok
             ? Results.Redirect(NewsletterRoutes.Url + "/options?done=saved")
-            : PageResults.Error(SettingsForm.Translate(saved.Problem, text));
+            : PageResults.Error(SettingsForm.ExplainConflict(saved.Problem, text));
     }
 
     private async Task<Result<SettingsVersion>> ChangeAsync(string field, JsonNode? value, int version)

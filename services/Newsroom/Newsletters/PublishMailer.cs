@@ -38,7 +38,7 @@ internal sealed class PublishMailer(
                 : new(newsletter, articleId) { Embargo = time }
         );
         if (!ordered.Ok)
-            return text["newsletters.notOrdered", ordered.Problem.Detail];
+            return text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail];
         await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");
         return text["newsletters.alsoSent", name];
     }

@@ -28,7 +28,7 @@ internal sealed class ReaderImportForm(
     {
         var fields = await RequestForm.ReadFieldsAsync(context.Request, Limit);
         if (fields.Value is not { } form)
-            return PageResults.Render<ReaderImportPage>(new { Error = fields.Problem!.Detail }, fields.Problem.Status);
+            return PageResults.RenderForm<ReaderImportPage>(new { }, fields.Problem);
         var list = await ReadListAsync(form);
         var mapping = ReadMapping(form);
         // A column with a new role has values whose reading nobody has seen yet.
@@ -41,20 +41,19 @@ internal sealed class ReaderImportForm(
             !form.ContainsKey("import") || isUnseen,
             mapping
         );
-        var report = list is [] ? new Problem(text["readers.noFile"]) : await audience.ImportAsync(order);
+        var report = list is [] ? new Problem(text["readers.noFile"]).At("file") : await audience.ImportAsync(order);
         if (report.Ok && !order.IsDryRun)
             await audit.RecordAsync(actor, "readers.imported", order.Newsletter, ReaderForms.Url);
-        return PageResults.Render<ReaderImportPage>(
+        return PageResults.RenderForm<ReaderImportPage>(
             new
             {
                 Report = report.Value,
-                Error = report.Problem?.Detail,
                 order.Newsletter,
                 order.IsDryRun,
                 mapping,
                 List = report.Ok && (order.IsDryRun || report.Value.Remaining > 0) ? Pack(list) : null,
             },
-            report.Problem?.Status ?? StatusCodes.Status200OK
+            report.Problem
         );
     }
 

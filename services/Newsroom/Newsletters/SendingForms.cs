@@ -37,16 +37,15 @@ internal sealed class SendingForms(
         );
         if ((overview.Problem ?? sendings.Problem) is { } down)
             return PageResults.Error(problem ?? down);
-        return PageResults.Render<NewslettersPage>(
+        return PageResults.RenderForm<NewslettersPage>(
             new
             {
                 Overview = overview.Value,
                 Sendings = sendings.Value,
                 isPush,
-                Error = problem?.Detail,
                 Done = query["done"].ToString(),
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -61,18 +60,17 @@ internal sealed class SendingForms(
         var found = string.IsNullOrEmpty(articleId) ? default : await api.Articles.FindAsync(articleId);
         if (found.Problem is { } missing)
             return PageResults.Error(missing);
-        return PageResults.Render<SendPage>(
+        return PageResults.RenderForm<SendPage>(
             new
             {
                 Article = found.Value,
                 Chosen = typed?.GetText("newsletter") ?? context.Request.Query["newsletter"].ToString(),
                 Time = typed?.GetText("time"),
-                Error = problem?.Detail,
                 Done = done,
                 Reader = typed?.GetText("reader"),
                 Headline = (string?)found.Value?.Article?["headline"],
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -90,7 +88,7 @@ internal sealed class SendingForms(
         if (found.Value?.State is not (ArticleStates.Published or ArticleStates.Embargoed))
             return await ShowAsync(articleId, form, new(text["newsletters.notPublic"], StatusCodes.Status409Conflict));
         if (typedTime != "" && !(time > clock.GetUtcNow()))
-            return await ShowAsync(articleId, form, new(text["publish.error.time"]));
+            return await ShowAsync(articleId, form, new Problem(text["publish.error.time"]).At("time"));
         var embargo = found.Value.ReadArticle()!.Embargo;
         var sent = await audience.SendAsync(order with { ArticleId = found.Value.Id, Due = time, Embargo = embargo });
         if (!sent.Ok)

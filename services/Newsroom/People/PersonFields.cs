@@ -16,7 +16,9 @@ internal sealed class PersonFields(UiText text)
     public const int MaxSections = 500;
 
     public Problem? CheckName(string name) =>
-        name.Length is 0 or > MaxName || name.Any(char.IsControl) ? new(text["people.badName", MaxName]) : null;
+        name.Length is 0 or > MaxName || name.Any(char.IsControl)
+            ? new Problem(text["people.badName", MaxName]).At("name")
+            : null;
 
     public Problem? CheckEmail(string email) =>
         email.Length <= MaxEmail
@@ -24,11 +26,11 @@ internal sealed class PersonFields(UiText text)
         && MailAddress.TryCreate(email, out var parsed)
         && parsed.Address == email
             ? null
-            : new(text["people.badEmail", MaxEmail]);
+            : new Problem(text["people.badEmail", MaxEmail]).At("email");
 
     public Problem? CheckPassword(string password) =>
         password.Length is < MinPassword or > MaxPassword
-            ? new(text["people.badPassword", ("minimum", MinPassword), ("limit", MaxPassword)])
+            ? new Problem(text["people.badPassword", ("minimum", MinPassword), ("limit", MaxPassword)]).At("password")
             : null;
 
     /// <summary>Reads a role's name, and sections as names or paths, like <c>Sport</c> or <c>news/local</c>.</summary>
@@ -37,14 +39,14 @@ internal sealed class PersonFields(UiText text)
         var role = Enum.GetValues<Role>()
             .FirstOrDefault(known => known.ToString().Equals(roleName, StringComparison.OrdinalIgnoreCase));
         if (role == default)
-            return new Problem(text["people.badRole"]);
+            return new Problem(text["people.badRole"]).At("role");
         if (sections is null)
             return new Grant(role, null);
         if (!AreSections(sections))
-            return new Problem(text["people.badSections", MaxSections]);
+            return new Problem(text["people.badSections", MaxSections]).At("sections");
         // An administrator could lift the limit anyway.
         if (role == Role.Administrator)
-            return new Problem(text["people.limitedAdministrator"]);
+            return new Problem(text["people.limitedAdministrator"]).At("sections");
         var paths = sections.Select(section => SectionLimit.ToPath(section!.Split('/'))).Distinct();
         return new Grant(role, string.Join(' ', paths));
     }

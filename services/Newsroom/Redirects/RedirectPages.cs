@@ -42,18 +42,17 @@ internal sealed class RedirectPages(IngestionClient api, AuditLog audit, Actor a
         if (!list.Ok)
             return PageResults.Error(problem ?? list.Problem);
         var saved = query["saved"] is [{ } id] ? await api.Redirects.FindAsync(id) : default;
-        return PageResults.Render<RedirectTablePage>(
+        return PageResults.RenderForm<RedirectTablePage>(
             new
             {
                 List = list.Value,
                 Search = query["q"].ToString(),
                 Form = form ?? new(),
-                Error = problem?.Detail,
                 Saved = saved.Value,
                 IsDeleted = query.ContainsKey("deleted"),
                 Report = report,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -62,19 +61,11 @@ internal sealed class RedirectPages(IngestionClient api, AuditLog audit, Actor a
         var found = await api.Redirects.FindAsync(id);
         if (found.Value is not { } rule)
             return PageResults.Error(found.Problem!);
-        return PageResults.Render<RedirectEditPage>(
-            new
-            {
-                Rule = rule,
-                Form = (form ?? new(rule.From, rule.To, rule.Status)) with
-                {
-                    Version = rule.Version,
-                },
-                Error = problem?.Status == StatusCodes.Status412PreconditionFailed
-                    ? text["redirects.conflict", rule.To]
-                    : problem?.Detail,
-            },
-            problem?.Status ?? StatusCodes.Status200OK
+        if (problem?.Status == StatusCodes.Status412PreconditionFailed)
+            problem = new(text["redirects.conflict", rule.To], problem.Status);
+        return PageResults.RenderForm<RedirectEditPage>(
+            new { Rule = rule, Form = (form ?? new(rule.From, rule.To, rule.Status)) with { Version = rule.Version } },
+            problem
         );
     }
 
@@ -113,7 +104,7 @@ internal sealed class RedirectPages(IngestionClient api, AuditLog audit, Actor a
     {
         var fields = await RequestForm.ReadFieldsAsync(context.Request, FileLimit);
         if (fields.Value?.Files["file"] is not { Length: > 0 } file)
-            return await ShowListAsync(problem: fields.Problem ?? new(text["redirects.noFile"]));
+            return await ShowListAsync(problem: fields.Problem ?? new Problem(text["redirects.noFile"]).At("file"));
         var report = await api.Redirects.ImportAsync(file.OpenReadStream());
         if (report.Ok)
             await audit.RecordAsync(actor, "redirect.imported", file.FileName, Url);

@@ -70,7 +70,7 @@ internal sealed class DesignForm(IFormCollection form, SettingsClient api)
             var picture = await api.UploadPictureAsync(file.OpenReadStream());
             if (picture.Ok)
                 return picture.Value.Id;
-            Problem = picture.Problem with { Detail = $"{name.Split('.')[0]}: {picture.Problem.Detail}" };
+            Problem = picture.Problem.At(name + ".file");
         }
         return form.ContainsKey(name + ".remove") ? "" : form.GetText(name);
     }
@@ -110,7 +110,7 @@ internal sealed class DesignForm(IFormCollection form, SettingsClient api)
                     }
                 );
             else
-                Problem = font.Problem with { Detail = $"{file.FileName}: {font.Problem.Detail}" };
+                Problem = font.Problem.Prefix(file.FileName + ": ").At("fonts.upload");
         }
         return fonts;
     }

@@ -34,16 +34,15 @@ internal static class InterfaceTextRoutes
         if (current.Value?.Settings is not { } settings)
             return PageResults.Error(current.Problem!);
         language = language is not null && SiteOptions.IsLanguageTag(language) ? language : settings.Language!;
-        return PageResults.Render<InterfaceTextPage>(
+        return PageResults.RenderForm<InterfaceTextPage>(
             new
             {
                 Current = current.Value,
                 Language = language,
                 Texts = typed ?? settings.InterfaceText!.GetValueOrDefault(language) ?? [],
-                Error = problem?.Detail,
                 IsSaved = isSaved,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -76,7 +75,12 @@ internal static class InterfaceTextRoutes
             );
         }
         if (!saved.Ok)
-            return await ShowAsync(api, language, typed: typed, problem: SettingsForm.Translate(saved.Problem, text));
+            return await ShowAsync(
+                api,
+                language,
+                typed: typed,
+                problem: SettingsForm.ExplainConflict(saved.Problem, text)
+            );
         await audit.RecordAsync(actor, "settings.changed", "interfaceText", "/newsroom/settings/history");
         return Results.Redirect(GetUrl(language) + "&saved=true");
     }

@@ -41,16 +41,15 @@ internal sealed class LanguageFileForms(IngestionClient api, Actor actor, AuditL
         var all = await api.Settings.ListLanguagesAsync();
         if (!all.Ok)
             return PageResults.Error(all.Problem);
-        return PageResults.Render<LanguageFilesPage>(
+        return PageResults.RenderForm<LanguageFilesPage>(
             new
             {
                 All = all.Value,
                 done,
-                Error = problem?.Detail,
                 language,
                 uploaded,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -70,7 +69,7 @@ internal sealed class LanguageFileForms(IngestionClient api, Actor actor, AuditL
         if (!language.Ok)
             return await ShowAsync(null, language.Problem);
         if (read.Value!.Files["file"] is not { } file)
-            return await ShowAsync(null, new(text["translations.needsFile"]), language.Value);
+            return await ShowAsync(null, new Problem(text["translations.needsFile"]).At("file"), language.Value);
         var saved = await api.Settings.UploadLanguageAsync(language.Value, file.OpenReadStream());
         if (!saved.Ok)
             return await ShowAsync(null, saved.Problem, language.Value);

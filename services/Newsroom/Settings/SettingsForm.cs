@@ -101,15 +101,17 @@ internal static class SettingsForm
             ? version
             : 1;
 
-    /// <summary>Puts the label of a field in place of its name, with which the API's messages begin.</summary>
-    public static Problem Translate(Problem problem, UiText text) =>
-        problem.Status == StatusCodes.Status412PreconditionFailed ? problem with { Detail = text["settings.outdated"] }
-        : problem.Detail.Split(':', ',')[0] is var field && FixedSettings.Fields.Contains(field)
-            ? problem with
-            {
-                Detail = text["settings.field." + field] + problem.Detail[field.Length..],
-            }
-        : problem;
+    /// <summary>Explains a conflict as these forms handle it: they keep what was typed.</summary>
+    public static Problem ExplainConflict(Problem problem, UiText text) =>
+        problem.Status == StatusCodes.Status412PreconditionFailed
+            ? new(text["settings.outdated"], problem.Status)
+            : problem;
+
+    /// <summary>Begins the message with the setting's label, for a page that lacks its field.</summary>
+    public static Problem AddLabel(Problem problem, UiText text) =>
+        text.Find("settings.field." + problem.Field?.Split('[', '.')[0]) is { } label
+            ? text.Translate(problem).Prefix(label + ": ")
+            : ExplainConflict(problem, text);
 
     private static JsonObject ToJson(SiteSettings settings) =>
         JsonSerializer.SerializeToNode(settings, JsonDefaults.Options)!.AsObject();

@@ -77,7 +77,7 @@ internal static class SettingsRoutes
         if (themes.Problem is not null)
             return PageResults.Error(themes.Problem);
         var values = SettingsForm.Overlay(current.Value.Settings, typed);
-        return PageResults.Render<SettingsPage>(
+        return PageResults.RenderForm<SettingsPage>(
             new
             {
                 Current = current.Value,
@@ -85,11 +85,10 @@ internal static class SettingsRoutes
                 Group = group,
                 Themes = themes.Value ?? [],
                 HasChanges = SettingsForm.FindChanges(current.Value, values).Count > 0,
-                Error = problem?.Detail,
                 IsOutdated = basis is not null && basis != current.Value.Version,
                 Done = done,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -128,7 +127,13 @@ internal static class SettingsRoutes
 
         var saved = uploadProblem is not null ? uploadProblem : await api.Settings.ChangeAsync(changes, basis);
         if (!saved.Ok)
-            return await ShowAsync(api, group, changes, SettingsForm.Translate(saved.Problem, text), basis: basis);
+            return await ShowAsync(
+                api,
+                group,
+                changes,
+                SettingsForm.ExplainConflict(saved.Problem, text),
+                basis: basis
+            );
         if (saved.Value.Version == basis)
             return Results.Redirect(group.Url + "?done=unchanged");
         await audit.RecordAsync(actor, "settings.changed", ListFields(saved.Value), PageUrl + "/history");
@@ -188,25 +193,21 @@ internal static class SettingsRoutes
     }
 
     private static IResult ShowPreviewError(Problem problem, UiText text) =>
-        PageResults.Render<PreviewError>(
-            new { Message = SettingsForm.Translate(problem, text).Detail },
-            problem.Status
-        );
+        PageResults.Render<PreviewError>(new { Message = SettingsForm.AddLabel(problem, text).Detail }, problem.Status);
 
     private static async Task<IResult> ShowHistoryAsync(IngestionClient api, int? before, Problem? problem = null)
     {
         var current = await api.Settings.ReadAsync();
         var versions = await api.Settings.ListVersionsAsync(before, PageSize);
         return current.Ok && versions.Ok
-            ? PageResults.Render<SettingsHistoryPage>(
+            ? PageResults.RenderForm<SettingsHistoryPage>(
                 new
                 {
                     Versions = versions.Value,
                     Themes = (await api.Settings.ListThemesAsync()).Value ?? [],
                     Current = current.Value.Version,
-                    Error = problem?.Detail,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             )
             : PageResults.Error(problem ?? current.Problem ?? versions.Problem!);
     }
@@ -223,7 +224,7 @@ internal static class SettingsRoutes
         var basis = SettingsForm.ReadVersion(form);
         var saved = await api.Settings.RestoreAsync(earlier, basis);
         if (!saved.Ok)
-            return await ShowHistoryAsync(api, null, SettingsForm.Translate(saved.Problem, text));
+            return await ShowHistoryAsync(api, null, SettingsForm.AddLabel(saved.Problem, text));
         if (saved.Value.Version == basis)
             return Results.Redirect(PageUrl + "?done=unchanged");
         await audit.RecordAsync(actor, "settings.restored", ListFields(saved.Value), PageUrl + "/history");

@@ -35,17 +35,16 @@ internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Ac
         if (!accounts.Ok)
             return PageResults.Error(accounts.Problem);
         var terms = (await api.Terms(TermKind.Section).ListAsync(MaxSections)).Value?.Items ?? [];
-        return PageResults.Render<SocialAccountsPage>(
+        return PageResults.RenderForm<SocialAccountsPage>(
             new
             {
                 Accounts = accounts.Value,
                 Sections = terms,
                 done,
-                Error = problem?.Detail,
                 TypedId = id,
                 typed,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 

@@ -30,16 +30,15 @@ internal sealed class SocialPostForms(IngestionClient api, AuditLog audit, Actor
         var posts = await api.Social.ListPostsAsync(id);
         if (!posts.Ok)
             return PageResults.Error(posts.Problem);
-        return PageResults.Render<SocialPostsPage>(
+        return PageResults.RenderForm<SocialPostsPage>(
             new
             {
                 ArticleId = id,
                 Posts = posts.Value,
                 done,
-                Error = problem?.Detail,
                 typed,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 

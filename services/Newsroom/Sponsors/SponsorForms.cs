@@ -49,15 +49,14 @@ internal sealed class SponsorForms(IngestionClient api, AuditLog audit, Actor ac
     private async Task<IResult> ShowAsync(Sponsor sponsor, int version, Problem? problem = null)
     {
         var sections = (await api.Terms(TermKind.Section).ListAsync(MaxSections)).Value?.Items ?? [];
-        return PageResults.Render<SponsorPage>(
+        return PageResults.RenderForm<SponsorPage>(
             new
             {
                 Sponsor = sponsor,
                 Version = version,
                 Sections = sections,
-                Error = problem?.Detail,
             },
-            problem?.Status ?? StatusCodes.Status200OK
+            problem
         );
     }
 
@@ -91,7 +90,7 @@ internal sealed class SponsorForms(IngestionClient api, AuditLog audit, Actor ac
             if (DateOnly.TryParseExact(form.GetText(name), "O", CultureInfo.InvariantCulture, default, out var day))
                 return day;
             if (form.GetText(name).Length > 0)
-                problem = new(text["sponsors.badDay"]);
+                problem = new Problem(text["sponsors.badDay"]).At(name);
             return null;
         }
     }

@@ -86,14 +86,9 @@ internal sealed class StaticPageForms(
     {
         var (page, list) = (await api.Pages.FindAsync(id), await api.Pages.ListAsync());
         return page.Ok
-            ? PageResults.Render<RemovalPage>(
-                new
-                {
-                    Stored = page.Value,
-                    Others = list.Value?.Pages ?? [],
-                    Error = problem?.Detail,
-                },
-                problem?.Status ?? StatusCodes.Status200OK
+            ? PageResults.RenderForm<RemovalPage>(
+                new { Stored = page.Value, Others = list.Value?.Pages ?? [] },
+                problem
             )
             : PageResults.Error(page.Problem);
     }

@@ -39,16 +39,15 @@ internal sealed class TermForms(
         var limit = area.IsSections ? MaxListed : PageSize;
         var page = await api.Terms(area.Kind).ListAsync(limit, query["text"], query["after"]);
         return page.Ok
-            ? PageResults.Render<TermsPage>(
+            ? PageResults.RenderForm<TermsPage>(
                 new
                 {
                     area,
                     Page = page.Value,
                     query,
-                    Error = problem?.Detail,
                     typed,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             )
             : PageResults.Error(page.Problem);
     }
@@ -65,20 +64,19 @@ internal sealed class TermForms(
         if (!term.Ok)
             return PageResults.Error(term.Problem);
         var others = await api.Terms(area.Kind).ListAsync(MaxListed);
-        var error =
-            problem?.Status == StatusCodes.Status412PreconditionFailed ? text["terms.outdated"] : problem?.Detail;
+        if (problem?.Status == StatusCodes.Status412PreconditionFailed)
+            problem = new(text["terms.outdated"], problem.Status);
         return others.Ok
-            ? PageResults.Render<TermPage>(
+            ? PageResults.RenderForm<TermPage>(
                 new
                 {
                     area,
                     Term = term.Value,
                     Others = others.Value,
                     done,
-                    error,
                     typed,
                 },
-                problem?.Status ?? StatusCodes.Status200OK
+                problem
             )
             : PageResults.Error(others.Problem);
     }
@@ -178,7 +176,7 @@ internal sealed class TermForms(
             form.ContainsKey("remove") ? await api.Terms(area.Kind).SetPhotoAsync(id, null)
             : form.Files["photo"] is { Length: > 0 } file
                 ? await api.Terms(area.Kind).SetPhotoAsync(id, file.OpenReadStream())
-            : new Problem(text["authors.noFile"]);
+            : new Problem(text["authors.noFile"]).At("photo");
         return changed.Ok
             ? await FinishAsync(area, "saved", changed.Value)
             : await ShowAsync(area, id, null, changed.Problem);

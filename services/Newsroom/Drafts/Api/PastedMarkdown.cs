@@ -24,7 +24,9 @@ internal static class PastedMarkdown
             return new Problem(
                 $"markdown: send at most {MaxLength:N0} characters.",
                 StatusCodes.Status413PayloadTooLarge
-            );
+            )
+                .WithCode("article.tooLong")
+                .At("markdown");
         try
         {
             return Markdown.ToHtml(markdown, Pipeline);

@@ -25,17 +25,16 @@ internal sealed class DraftMail(DraftStore store, DraftPreview preview, MailProo
         if (!order.Ok)
             return PageResults.Error(order.Problem);
         var tested = form is null ? default : await proofs.TestAsync(order, form);
-        return PageResults.Render<SendPage>(
+        return PageResults.RenderForm<SendPage>(
             new
             {
                 DraftId = id,
                 order.Value.Draft!.Headline,
                 Chosen = form?.GetText("newsletter"),
                 Reader = form?.GetText("reader"),
-                Error = tested.Problem?.Detail,
                 Done = tested.Value,
             },
-            tested.Problem?.Status ?? StatusCodes.Status200OK
+            tested.Problem
         );
     }
 

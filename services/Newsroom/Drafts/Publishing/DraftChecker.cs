@@ -161,7 +161,7 @@ internal sealed class DraftChecker(
             }
             : check with
             {
-                Checklist = [new(dryRun.Problem.Detail, null, true), .. check.Checklist],
+                Checklist = [new(dryRun.Problem.Detail, dryRun.Problem.Field, true), .. check.Checklist],
             };
     }
 }

@@ -101,7 +101,7 @@ internal static class DraftChecklist
         );
         if (parsed.Value is not { } page)
         {
-            yield return new(parsed.Problem!.Detail, "body", true);
+            yield return new(text.Translate(parsed.Problem!).Detail, "body", true);
             yield break;
         }
         var images = page.QuerySelectorAll("img");

@@ -41,7 +41,7 @@ internal sealed class RelayForms(
         await store.RunAsync(default);
         var password = ChoosePassword(typed, form["password"].ToString());
         if (!isRemoval && (FindFault(typed, password) ?? await CheckHostsAsync(typed)) is { } fault)
-            return Reject(new(text[fault]));
+            return Reject(fault);
 
         await using var former = mailer.Relay is null ? null : mailer.CreateConnection();
         var next = isRemoval ? SavedConnection.CreateEmpty(MailRegistration.RelayName) : typed.ToConnection(password);
@@ -51,23 +51,24 @@ internal sealed class RelayForms(
         await changes.AnnounceAsync(isRemoval ? "relay.removed" : "relay.saved", mailer.Relay, Url, former);
         return Results.Redirect($"{Url}?done={(isRemoval ? "disconnected" : "relaySaved")}");
 
-        IResult Reject(Problem problem) =>
-            PageResults.Render<MailOverviewPage>(new { typed, Error = problem.Detail }, problem.Status);
+        IResult Reject(Problem problem) => PageResults.RenderForm<MailOverviewPage>(new { typed }, problem);
     }
 
-    private static string? FindFault(RelayAccount typed, string password)
+    private Problem? FindFault(RelayAccount typed, string password)
     {
-        if (!IsHost(typed.Host) || (typed.NewsletterHost != "" && !IsHost(typed.NewsletterHost)))
-            return "relay.badHost";
+        if (typed.NewsletterHost != "" && !IsHost(typed.NewsletterHost))
+            return new Problem(text["relay.badHost"]).At("newsletterHost");
+        if (!IsHost(typed.Host))
+            return new Problem(text["relay.badHost"]).At("host");
         if (typed.Port is < 1 or > IPEndPoint.MaxPort || !RelayAccount.Securities.Contains(typed.Security))
-            return "relay.badPort";
+            return new Problem(text["relay.badPort"]).At("port");
         if (EmailAddress.Parse(typed.From) is null)
-            return "relay.badSender";
+            return new Problem(text["relay.badSender"]).At("from");
         if (typed.User.Length > MaxLength || password.Length > MaxPassword)
-            return "relay.tooLong";
+            return new Problem(text["relay.tooLong"]).At("user");
         if (typed.User == "")
-            return password == "" ? null : "relay.needsUser";
-        return password == "" ? "relay.needsPassword" : null;
+            return password == "" ? null : new Problem(text["relay.needsUser"]).At("user");
+        return password == "" ? new Problem(text["relay.needsPassword"]).At("password") : null;
     }
 
     private static bool IsHost(string host) =>
@@ -84,7 +85,7 @@ internal sealed class RelayForms(
         return saved.Secrets?.GetValueOrDefault(RelayAccount.PasswordKey) ?? "";
     }
 
-    private async Task<string?> CheckHostsAsync(RelayAccount typed)
+    private async Task<Problem?> CheckHostsAsync(RelayAccount typed)
     {
         using var limit = new CancellationTokenSource(LookupLimit, time);
         try
@@ -92,13 +93,13 @@ internal sealed class RelayForms(
             foreach (var host in new[] { typed.Host, typed.NewsletterHost }.Where(host => host != ""))
             {
                 if (await mailer.Relays.ResolveAsync(host, limit.Token) is [])
-                    return "relay.privateHost";
+                    return new Problem(text["relay.privateHost"]).At("host");
             }
             return null;
         }
         catch (Exception exception) when (exception is SocketException or OperationCanceledException)
         {
-            return "relay.unknownHost";
+            return new Problem(text["relay.unknownHost"]).At("host");
         }
     }
 }

@@ -50,7 +50,7 @@ internal sealed class AccountForms(
     }
 
     private static IResult Reject(Problem problem, string? name = null) =>
-        PageResults.Render<AccountPage>(new { Error = problem.Detail, name }, problem.Status);
+        PageResults.RenderForm<AccountPage>(new { name }, problem);
 
     private async Task<IResult> SaveProfileAsync(IFormCollection form)
     {

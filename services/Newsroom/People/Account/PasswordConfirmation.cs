@@ -27,7 +27,7 @@ internal sealed class PasswordConfirmation(
         if (!await users.CheckPasswordAsync(person, password))
         {
             await audit.RecordAsync(person.ToActor(), "account.passwordRejected");
-            return new(text["account.wrongPassword"]);
+            return new Problem(text["account.wrongPassword"]).At("current");
         }
         await throttle.ForgiveAsync(limit);
         return null;

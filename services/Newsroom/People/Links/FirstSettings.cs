@@ -42,7 +42,7 @@ internal sealed class FirstSettings(IngestionClientFactory clients, AuditLog aud
             return null;
         var zone = (string?)changes["timeZone"];
         if (zone is not null && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
-            return new(text["join.badZone"]);
+            return new Problem(text["join.badZone"]).At("site.timeZone");
 
         if (await FindForNewSiteAsync() is { } current)
         {

@@ -54,7 +54,7 @@ internal sealed class JoinForm(
         if (link.Purpose == LinkPurpose.FirstAdministrator)
             problem ??= await settings.SaveAsync(form, link.CreatePerson(email, name).ToActor());
         if (problem is not null)
-            return PageResults.Render<JoinPage>(
+            return PageResults.RenderForm<JoinPage>(
                 new
                 {
                     link,
@@ -62,9 +62,8 @@ internal sealed class JoinForm(
                     name,
                     email,
                     Typed = form,
-                    Error = problem.Detail,
                 },
-                problem.Status
+                problem
             );
         if (!await links.TryRedeemAsync(link))
             return PageResults.Error(Gone);

@@ -33,7 +33,7 @@ internal sealed class LinkIssuer(
         if (!grant.Ok)
             return grant.Problem;
         if (await users.FindByNameAsync(email) is not null)
-            return new Problem(text["people.exists"], StatusCodes.Status409Conflict);
+            return new Problem(text["people.exists"], StatusCodes.Status409Conflict).At("email");
         var link = await links.IssueAsync(LinkPurpose.Invitation, email, grant.Value, actor.Id);
         await audit.RecordAsync(actor, $"person.invited{grant.Value.Role}", email);
         return link;

@@ -19,7 +19,7 @@ internal static class PeopleForms
         group
             .MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
                 await issuer.RevokeInvitationAsync(id) is { } problem
-                    ? PageResults.Render<PeoplePage>(new { Error = problem.Detail }, problem.Status)
+                    ? PageResults.RenderForm<PeoplePage>(new { }, problem)
                     : Results.Redirect("/newsroom/people?done=revoked")
             )
             .AllowDiskReserve();
@@ -85,7 +85,7 @@ internal static class PeopleForms
         var link = await CheckSectionsAsync(form, sections, text)
             ?? await issuer.InviteAsync(invited, form.GetText("role"), form.GetList("sections"));
         if (link.Problem is { } problem)
-            return PageResults.Render<PeoplePage>(new { Typed = form, Error = problem.Detail }, problem.Status);
+            return PageResults.RenderForm<PeoplePage>(new { Typed = form }, problem);
         var attempt = await mailer.SendInvitationAsync(invited, actor.Name, link.Value!);
         return PageResults.Render<PeoplePage>(
             new
@@ -125,15 +125,9 @@ internal static class PeopleForms
     ) =>
         result.Ok
             ? Results.Redirect(result.Value.PageUrl + "?done=saved")
-            : await ShowAsync(people, id, person => PageResults.Render<PersonPage>(
-                    new
-                    {
-                        person,
-                        typed,
-                        Error = result.Problem.Detail,
-                    },
-                    result.Problem.Status
-                ));
+            : await ShowAsync(people, id, person =>
+                PageResults.RenderForm<PersonPage>(new { person, typed }, result.Problem)
+            );
 
     private static async Task<IResult> ShowAsync(PeopleAdministration people, string id, Func<Person, IResult> render)
     {

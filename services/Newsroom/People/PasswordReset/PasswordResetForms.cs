@@ -38,7 +38,7 @@ internal sealed class PasswordResetForms(
         var email = form.GetText("email");
         var id = Person.DeriveId(email);
         if ((fields.CheckEmail(email) ?? await CountRequestAsync(id)) is { } problem)
-            return PageResults.Render<ForgotPasswordPage>(new { email, Error = problem.Detail }, problem.Status);
+            return PageResults.RenderForm<ForgotPasswordPage>(new { email }, problem);
         await outbox.AddAsync(StaffMail.Create(StaffMailKind.PasswordReset, id));
         return Results.Redirect("/newsroom/forgot-password?done=requested");
     }
@@ -63,15 +63,7 @@ internal sealed class PasswordResetForms(
         if (await links.FindPersonAsync(token) is not { } person)
             return RejectLink();
         if (fields.CheckPassword(password) is { } problem)
-            return PageResults.Render<ResetPasswordPage>(
-                new
-                {
-                    token,
-                    person.Email,
-                    Error = problem.Detail,
-                },
-                problem.Status
-            );
+            return PageResults.RenderForm<ResetPasswordPage>(new { token, person.Email }, problem);
         if (!await links.TryRedeemAsync(token, hasher.HashPassword(person, password)))
             return RejectLink();
         await throttle.ForgiveAsync(AttemptLimit.ForPassword(person.Id));

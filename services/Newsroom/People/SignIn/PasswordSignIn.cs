@@ -76,16 +76,7 @@ internal sealed class PasswordSignIn(
         await outcomes.AcceptAsync(person, "password");
         return Results.Redirect(ReturnUrl.Sanitize(@return));
 
-        IResult Reject(Problem problem) =>
-            PageResults.Render<SignInPage>(
-                new
-                {
-                    email,
-                    @return,
-                    Error = problem.Detail,
-                },
-                problem.Status
-            );
+        IResult Reject(Problem problem) => PageResults.RenderForm<SignInPage>(new { email, @return }, problem);
     }
 
     private async Task<bool> IsPasswordAsync(Person? person, string password)
@@ -115,21 +106,12 @@ internal sealed class PasswordSignIn(
         if (!await secondFactor.VerifyAsync(person, form.GetText("code")))
         {
             await outcomes.RejectAsync(person, "code");
-            return Reject(new(text["signIn.wrongCode"]));
+            return Reject(new Problem(text["signIn.wrongCode"]).At("code"));
         }
         await throttle.ForgiveAsync(limit);
         await outcomes.AcceptAsync(person, "code");
         return Results.Redirect(ReturnUrl.Sanitize(@return));
 
-        IResult Reject(Problem problem) =>
-            PageResults.Render<CodePage>(
-                new
-                {
-                    ticket,
-                    @return,
-                    Error = problem.Detail,
-                },
-                problem.Status
-            );
+        IResult Reject(Problem problem) => PageResults.RenderForm<CodePage>(new { ticket, @return }, problem);
     }
 }
