@@ -130,6 +130,12 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
     }
 
     [Fact, Trait("level", "quick")]
+    public void No_document_has_the_field_in_which_MongoDB_counts_its_writes() =>
+        Assert.All(Collections.Schemas, schema =>
+            Assert.Null(schema.GetType().GenericTypeArguments[0].GetProperty("Revision"))
+        );
+
+    [Fact]
     public void Every_type_in_a_stored_record_has_room_for_unknown_fields()
     {
         var stored = new HashSet<Type>();
