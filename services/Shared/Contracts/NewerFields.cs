@@ -37,7 +37,8 @@ public static class NewerFields
     {
         if (stored is null)
             return JsonSerializer.Serialize(next, Options);
-        var json = JsonSerializer.SerializeToNode(next, Options)!;
+        // SerializeToNode would ignore case, and so fail on keys of a dictionary that differ only in that.
+        var json = JsonNode.Parse(JsonSerializer.Serialize(next, Options))!;
         KeepInJson(JsonNode.Parse(stored), json, typeof(T));
         return json.ToJsonString(Options);
     }

@@ -12,7 +12,8 @@ internal static class PseudoLanguage
 
     // The names of languages and the text that says it is English, such as the originals beside a translation.
     private const string Verbatim =
-        "script, style, code, pre, kbd, samp, textarea, [lang=en], select[name$=language] option, [name=download] option";
+        "script, style, code, pre, kbd, samp, textarea, [lang=en], "
+        + "select[name$=language] option, [name=download] option";
     private static readonly string[] Attributes = ["aria-label", "alt", "title", "placeholder", "label"];
 
     public static Dictionary<string, string> CreateFile() =>

@@ -24,7 +24,9 @@ public sealed class PseudoLanguageTests
     {
         await using var site = new MemberSite();
         await site.InitializeAsync();
-        await ChangeAsync(site, $"PUT /api/site/languages/{PseudoLanguage.Tag}", PseudoLanguage.CreateFile());
+        // A translator uploads a whole file again and again.
+        for (var upload = 0; upload < 2; upload++)
+            await ChangeAsync(site, $"PUT /api/site/languages/{PseudoLanguage.Tag}", PseudoLanguage.CreateFile());
         var tier = new
         {
             id = "t1",
