@@ -149,7 +149,10 @@ internal static class SearchView
     {
         if (found.WithAllWords is { } complete)
             return strings.FoundPartly.Replace("{count}", strings.FormatNumber(complete), StringComparison.Ordinal);
-        return found.Total == 1 ? strings.FoundOne : strings.FormatCount("found", found.Total);
+        // Publishers may have given their singular under this key.
+        return found.Total == 1 && strings.Texts.IsTranslated("foundOne")
+            ? strings.FoundOne
+            : strings.FormatCount("found", found.Total);
     }
 
     // The corrected query: its results are shown with the way back, or it is offered.

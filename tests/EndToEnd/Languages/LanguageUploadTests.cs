@@ -19,6 +19,7 @@ public sealed class LanguageUploadTests
         Assert.Contains("20 new texts", (await CommandLine.RunAsync(site, "language", "check", "cy", Welsh)).Output);
         await UploadAsync(site);
         Assert.Contains("Dolen &lt;b&gt;annilys", await site.GetTextAsync("/search?q=%FF"));
+        await site.ExpectTextAsync("/search?q=Siân", "1 erthygl");
         var folder = Path.Combine(site.Folder, "backup");
         await CommandLine.RunAsync(site, "backup", folder);
 
