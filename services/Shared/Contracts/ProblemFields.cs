@@ -42,6 +42,7 @@ public static class ProblemFields
         {
             404 => "notFound",
             412 => "outdated",
+            500 => "internal",
             503 => "unavailable",
             507 => "diskFull",
             _ => null,

@@ -13,7 +13,11 @@ public static class ProblemTexts
         var key = "problem." + problem.Code;
         if (catalog.Find(key) is null)
             return problem;
-        var values = problem.Arguments?.Select(argument => (argument.Key, argument.Value)).ToArray() ?? [];
+        var values = problem.Arguments?.Select(argument => (argument.Key, Isolate(argument.Value))).ToArray() ?? [];
         return problem with { Detail = catalog[key, values], Code = null, Arguments = null };
+
+        // Otherwise the slash of a path would move to its end in Arabic.
+        object? Isolate(object? value) =>
+            value is string && catalog.Culture.TextInfo.IsRightToLeft ? $"\u2068{value}\u2069" : value;
     }
 }

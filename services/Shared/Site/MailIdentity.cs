@@ -53,12 +53,12 @@ public sealed record MailIdentity
             return problem;
         if (!new[] { From, ReplyTo }.OfType<string>().All(IsAddress))
             return new Problem("give the sender and the reply address without a name, like news@example.org.")
-                .WithCode("settings.mailAddresses")
+                .WithCode("email")
                 .At(From is null || IsAddress(From) ? "replyTo" : "from");
         var isUrl = Uri.TryCreate(Logo, UriKind.Absolute, out var url) && url.Scheme == Uri.UriSchemeHttps;
         return Logo is null or ['/', ..] || isUrl
             ? null
-            : new Problem("begin the URL of its mail's logo with / or https://.").WithCode("link").At("logo");
+            : new Problem("begin the URL of its mail's logo with / or https://.").WithCode("httpsUrl").At("logo");
     }
 
     private static Problem? CheckLine(string field, string? text) =>

@@ -19,7 +19,7 @@ public sealed class ProblemTextTests
 
         Assert.Equal(
             english.Keys.Where(key => key.StartsWith("problem.", StringComparison.Ordinal)).Order(),
-            calls.Select(code => code.Key).Order()
+            calls.Select(code => code.Key).Append("problem." + ProblemFields.Read("", 500, null).Code).Order()
         );
         foreach (var code in calls)
         foreach (var name in Placeholders.List(english[code.Key]))
