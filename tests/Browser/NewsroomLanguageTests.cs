@@ -28,6 +28,10 @@ public sealed class NewsroomLanguageTests(BrowserFixture browser) : IClassFixtur
             }
             await tab.Page.Locator("#open-publish").ClickAsync();
             await tab.Page.Locator("#publish form").WaitForAsync();
+            await tab.Page.Locator("#publish [value=later]").CheckAsync();
+            await tab.Page.Locator("#publish [name=time]").FillAsync("2020-01-01T10:00");
+            await tab.Page.Locator("#publish [data-now]").ClickAsync();
+            await Assertions.Expect(tab.Page.Locator("#publish-time [role=alert] + [aria-invalid]")).ToBeFocusedAsync();
             await tab.Page.AssertFitsAsync($"language-{language}-publish");
         }
     }

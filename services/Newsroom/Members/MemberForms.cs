@@ -20,7 +20,12 @@ internal sealed class MemberForms(
     IOptions<SiteOptions> site
 )
 {
-    public async Task<IResult> ListAsync(MemberQuery? query = null, string? done = null, Problem? problem = null)
+    public async Task<IResult> ListAsync(
+        MemberQuery? query = null,
+        string? done = null,
+        Problem? problem = null,
+        string? email = null
+    )
     {
         query ??= new();
         var overview = await members.ReadOverviewAsync();
@@ -34,6 +39,7 @@ internal sealed class MemberForms(
                     Found = found.Value,
                     query,
                     done,
+                    email,
                 },
                 problem
             );
@@ -52,7 +58,7 @@ internal sealed class MemberForms(
         var added = await members.AddAsync(email);
         return added.Ok
             ? await FinishAsync(added.Value.Id, added, "members.added")
-            : await ListAsync(problem: added.Problem);
+            : await ListAsync(problem: added.Problem, email: email);
     }
 
     public async Task<IResult> GrantAsync(string id, IFormCollection form)

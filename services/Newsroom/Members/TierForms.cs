@@ -45,7 +45,10 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
     public async Task<IResult> SaveOptionsAsync(IFormCollection form)
     {
         var currency = form.GetText("donationCurrency").ToUpperInvariant();
-        var problem = currency == "" ? null : await RequireAsync(overview => overview.HasStripe, "members.needsStripe");
+        var problem =
+            currency == ""
+                ? null
+                : (await RequireAsync(overview => overview.HasStripe, "members.needsStripe"))?.At("donationCurrency");
         // Null leaves a setting alone, as a form without these fields should.
         var tax = (string?)form["tax"];
         bool? promotionCodes = tax is null ? null : form.ContainsKey("promotionCodes");
@@ -61,7 +64,7 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
         );
         return problem is null
             ? Results.Redirect(MembershipRoutes.Url + "/options?done=saved")
-            : PageResults.RenderForm<MemberOptionsPage>(new { }, problem);
+            : PageResults.RenderForm<MemberOptionsPage>(new { Typed = form }, problem);
     }
 
     /// <summary>Adds tiers. One that the site has keeps its name and prices, and gains the Stripe products.</summary>

@@ -38,7 +38,7 @@ internal sealed class DraftPublisher(
             return unmailable;
         var time = order.Time is null ? null : WallTime.Parse(order.Time, site.Value.FindZone());
         if (order.Time is not null && !(time > clock.GetUtcNow()))
-            return new Problem(text["publish.error.time"]);
+            return new Problem(text["publish.error.time"]).At("time");
         var read = await store.FindAsync(id, cancellation);
         if (read.Value is not { } draft)
             return read.Problem!;
@@ -58,7 +58,7 @@ internal sealed class DraftPublisher(
         if (order.FirstPublished is { } typed)
         {
             if (WallTime.Parse(typed, site.Value.FindZone()) is not { } date || date > clock.GetUtcNow())
-                return new Problem(text["publish.error.date"]);
+                return new Problem(text["publish.error.date"]).At("date");
             if (time is not null || !check.MayBeDated)
                 return new Problem(text["publish.error.dated"]);
             check.Patch["firstPublished"] = date;

@@ -105,7 +105,7 @@ internal static class PeopleForms
             return null;
         foreach (var name in names.Except(form.GetList("formerSections") ?? []))
             if (await sections.IsNewAsync(name.Split('/')))
-                return new(text["people.newSection", name], StatusCodes.Status409Conflict);
+                return new Problem(text["people.newSection", name], StatusCodes.Status409Conflict).At("sections");
         return null;
     }
 

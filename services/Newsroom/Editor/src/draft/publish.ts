@@ -59,6 +59,7 @@ export class PublishDialog {
     this.dialog.innerHTML = await response.text();
     const form = find<HTMLFormElement>('form', this.dialog);
     form.onchange = () => showChoice(form);
+    form.oninput = () => form.querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
     form.onsubmit = event => {
       event.preventDefault();
       void this.submit(form);
@@ -91,7 +92,7 @@ export class PublishDialog {
         restoreChoices(shown, values);
         restoreSocialChoices(shown, readSocialChoices(form));
       }
-      Object.assign(find('[role=alert]', shown), { hidden: false, textContent: describe(error) });
+      showError(shown, error);
     } finally {
       form.ariaBusy = null;
     }
@@ -108,6 +109,15 @@ export class PublishDialog {
     this.panel.uncoverText();
     focusTarget(this.session.view, target);
   }
+}
+
+function showError(form: HTMLFormElement, error: unknown): void {
+  const notice = Object.assign(find('[role=alert]', form), { hidden: false, textContent: describe(error) });
+  const field = error instanceof RequestError ? error.problem['field'] : undefined;
+  const input = [...form.querySelectorAll('input')].find(one => one.name === field && one.required);
+  (input ?? find('.publish-actions', form)).before(notice);
+  input?.setAttribute('aria-invalid', 'true');
+  input?.focus();
 }
 
 function showChoice(form: HTMLFormElement): void {
