@@ -67,16 +67,9 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
 
     /// <summary>A time in the publication's zone, with the language's digits and comma, as scripts write it.</summary>
     public string FormatTime(DateTimeOffset time, string format = "d MMM yyyy, HH:mm") =>
-        string.Concat(
-            TimeZoneInfo
-                .ConvertTime(time, site.Value.FindZone())
-                .ToString(format, Culture)
-                .Select(sign =>
-                    char.IsAsciiDigit(sign) ? Culture.NumberFormat.NativeDigits[sign - '0']
-                    : sign == ',' ? this["time.comma"]
-                    : sign.ToString()
-                )
-        );
+        Catalog
+            .FormatTime(TimeZoneInfo.ConvertTime(time, site.Value.FindZone()), format)
+            .Replace(",", this["time.comma"], StringComparison.Ordinal);
 
     /// <summary>A time for a narrow column: with its hour in the current year, else with its year.</summary>
     public string FormatShort(DateTimeOffset time, DateTimeOffset now) =>

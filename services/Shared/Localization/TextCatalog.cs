@@ -72,6 +72,14 @@ public sealed class TextCatalog(TextSet set, string language, IReadOnlyList<Text
         return text;
     }
 
+    /// <summary>Writes a time by a pattern of .NET. The day gets its dot in languages such as German.</summary>
+    public string FormatTime(DateTimeOffset time, string pattern)
+    {
+        if (Culture.DateTimeFormat.MonthDayPattern.StartsWith("d.", StringComparison.Ordinal))
+            pattern = pattern.Replace("d MMM", "d. MMM", StringComparison.Ordinal);
+        return ConvertDigits(time.ToString(pattern, Culture));
+    }
+
     /// <summary>Writes the digits of a number or date as the language does.</summary>
     public string ConvertDigits(string text)
     {

@@ -69,6 +69,15 @@ public sealed class TextCatalogTests
         Assert.Equal("21 articles", catalog["found", 21]);
     }
 
+    [Theory, InlineData("de", "2. Mai"), InlineData("fr", "2 mai")]
+    public void A_day_has_a_dot_where_the_language_writes_one(string language, string expected) =>
+        Assert.Equal(
+            expected,
+            TextLibrary
+                .BuiltIn.Open(TextSet.Newsroom, language)
+                .FormatTime(new(2027, 5, 2, 0, 0, 0, TimeSpan.Zero), "d MMMM")
+        );
+
     [Fact]
     public void Braces_in_a_value_are_not_filled() =>
         Assert.Equal(

@@ -197,7 +197,7 @@ public sealed record OpsPage(DateTimeOffset Now)
 
     /// <summary>A day and a time in the publication's zone.</summary>
     public string Date(DateTimeOffset time) =>
-        Catalog.ConvertDigits(TimeZoneInfo.ConvertTime(time, Zone).ToString("d MMM yyyy, HH:mm", Catalog.Culture));
+        Catalog.FormatTime(TimeZoneInfo.ConvertTime(time, Zone), "d MMM yyyy, HH:mm");
 
     private string? GetValue(string name, string? stored) =>
         Entered is not null && Entered.TryGetValue(name, out var entered) ? entered.ToString() : stored;
