@@ -5,13 +5,15 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
-[Collection("distributed")]
 [Trait("level", "all")]
-public sealed class DistributedLanguageTests(HostedDistributedSite site)
+public sealed class DistributedLanguageTests
 {
     [Fact]
     public async Task An_uploaded_translation_reaches_every_service()
     {
+        await using var site = new DistributedSite { NewsroomProcesses = 1, HostedServices = ["storage", "search"] };
+        await site.InitializeAsync();
+
         await LanguageUploadTests.UploadAsync(site);
 
         Assert.Equal(204, (await ApiCall.SendAsync(site, "DELETE /api/site/languages/cy")).Status);
