@@ -150,7 +150,7 @@ internal static class SearchView
         if (found.WithAllWords is { } complete)
             return strings.FoundPartly.Replace("{count}", strings.FormatNumber(complete), StringComparison.Ordinal);
         // Publishers may have given their singular under this key.
-        return found.Total == 1 && strings.Texts.IsTranslated("foundOne")
+        return found.Total == 1 && strings.Catalog.IsTranslated("foundOne")
             ? strings.FoundOne
             : strings.FormatCount("found", found.Total);
     }
