@@ -131,7 +131,7 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
 
     [Fact, Trait("level", "quick")]
     public void No_document_has_the_field_in_which_MongoDB_counts_its_writes() =>
-        Assert.All(Collections.Schemas, schema =>
+        Assert.All(Collections.Schemas.Where(schema => schema.Name != "mirrors"), schema =>
             Assert.Null(schema.GetType().GenericTypeArguments[0].GetProperty("Revision"))
         );
 

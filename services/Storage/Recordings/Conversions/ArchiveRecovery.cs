@@ -86,7 +86,7 @@ internal sealed class ArchiveRecovery(
                 known.Restart(time.Now()) with
                 {
                     IsBacklog = true,
-                    Revision = known.Revision + 1,
+                    FileRevision = known.FileRevision + 1,
                     Contents = null,
                 },
             CancellationToken.None

@@ -59,7 +59,7 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
     public string? MissingAbility { get; init; }
 
     /// <summary>The revision of the files to make. It grows when an editor has the recording converted again.</summary>
-    public int Revision { get; init; }
+    public int FileRevision { get; init; }
 
     /// <summary>The numbers of the sound tracks that an editor has chosen.</summary>
     public IReadOnlyList<int>? Sounds { get; init; }
@@ -93,7 +93,12 @@ internal sealed record Conversion(string Id, ConversionStage Stage) : Extensible
 
     /// <summary>Begins again if release 0.5 has made the result, which may lack microphones or chapters.</summary>
     public Conversion RepeatUnaccounted(DateTimeOffset now) =>
-        Stage == ConversionStage.Done && Contents is null ? Restart(now) with { Revision = Revision + 1 } : this;
+        Stage == ConversionStage.Done && Contents is null
+            ? Restart(now) with
+            {
+                FileRevision = FileRevision + 1,
+            }
+            : this;
 
     /// <summary>Passes a scrubbed file on to the Transcoder, unless it would lose parts without consent.</summary>
     public Conversion EndScrub(IReadOnlyList<Omission> atRisk) =>

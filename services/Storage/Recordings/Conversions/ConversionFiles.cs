@@ -51,7 +51,7 @@ internal sealed class ConversionFiles(
             return null;
         var main = (await recordings.FindPublishedAsync(claimed.Id, cancellation))?.Main;
         var isForLightCopy = claimed.Stage == ConversionStage.Light;
-        var isConverted = main?.IsConverted() == true && main.GetRevision() >= claimed.Revision;
+        var isConverted = main?.IsConverted() == true && main.GetRevision() >= claimed.FileRevision;
         // The original has gone since the order, by a kill or a restore. A result cannot stand in for it.
         if (!isForLightCopy && !isConverted && source.IsConverted())
             return null;
@@ -159,7 +159,7 @@ internal sealed class ConversionFiles(
             await Container.ScrubAsync(read.Facts, file, allowsLoss: true, cancellation);
             if (await FindLeasedAsync(id, holder, cancellation) is not { } conversion)
                 return LeaseLost;
-            await PublishAsync(read.Facts with { Fault = null }, output, conversion.Revision, chunks, cancellation);
+            await PublishAsync(read.Facts with { Fault = null }, output, conversion.FileRevision, chunks, cancellation);
             return null;
         }
         finally

@@ -70,7 +70,7 @@ internal sealed class Reconverter(
             return last.Restart(time.Now()) with
             {
                 IsBacklog = false,
-                Revision = stored.Facts.IsPending == true ? 0 : last.Revision + 1,
+                FileRevision = stored.Facts.IsPending == true ? 0 : last.FileRevision + 1,
                 Sounds = order.Sounds?.Distinct().ToList() ?? last.Sounds,
                 AllowsLoss = last.AllowsLoss || order.AllowLoss,
             };
