@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using AngleSharp.Html.Parser;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -94,7 +95,10 @@ public sealed class WritingTests(MemberSite site) : MemberTestBase(site), IClass
             var (status, page) = await thread.SendAsync(reader, text, name: name);
             Assert.Equal(expected, status);
             Assert.Contains(message, page);
-            Assert.Contains($"\n{text}</textarea>", page);
+            Assert.Equal(
+                text,
+                (await new HtmlParser().ParseDocumentAsync(page)).QuerySelector("textarea")!.TextContent
+            );
         }
     }
 

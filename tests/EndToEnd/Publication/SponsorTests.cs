@@ -137,7 +137,10 @@ public sealed class SponsorTests(MailSite site) : MailTestBase(site), IClassFixt
         Assert.Equal(403, (int)list.StatusCode);
 
         using var wrong = await Letter.Desk.PostFormAsync("/newsroom/sponsors/new", [.. form, ("lastDay", "soon")]);
-        Assert.Matches("(?s)Write days like.*Open all year", await wrong.Content.ReadAsStringAsync());
+        Assert.Matches(
+            "(?s)Open all year.*Write days like[^>]*><input[^>]*lastDay",
+            await wrong.Content.ReadAsStringAsync()
+        );
         Assert.Equal(302, (await Letter.Desk.SendFormAsync("/newsroom/sponsors/new", form)).Status);
         Assert.Contains("Open all year", (await ApiCall.SendAsync(Site, "GET " + Api)).Text);
     }
