@@ -129,13 +129,14 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
         Assert.All(Collections.Reasons, kept => Assert.Contains($"| `{kept.Key}` | {kept.Value} |", manual));
     }
 
+    // The revision of the mirrors is that very count.
     [Fact, Trait("level", "quick")]
     public void No_document_has_the_field_in_which_MongoDB_counts_its_writes() =>
         Assert.All(Collections.Schemas.Where(schema => schema.Name != "mirrors"), schema =>
             Assert.Null(schema.GetType().GenericTypeArguments[0].GetProperty("Revision"))
         );
 
-    [Fact]
+    [Fact, Trait("level", "quick")]
     public void Every_type_in_a_stored_record_has_room_for_unknown_fields()
     {
         var stored = new HashSet<Type>();
