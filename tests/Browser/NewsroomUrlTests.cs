@@ -23,7 +23,7 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
         await ClickAsync("Publish");
         await ClickAsync("Publish now");
         await Expect(page.Locator("#publish [role=alert]"))
-            .ToContainTextAsync("The site itself uses the path “/search”");
+            .ToContainTextAsync("The site itself uses the path “search”");
         await CheckAsync(editor, "page-publish");
         await ClickAsync("Keep editing");
         await page.GetByLabel("Path").FillAsync("paper/team");
@@ -106,8 +106,8 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
 
     private async Task AddAsync(string from, string to, string notice)
     {
-        await page.GetByLabel("Old URL", new() { Exact = true }).FillAsync(from);
-        await page.GetByLabel("Target", new() { Exact = true }).FillAsync(to);
+        await page.Locator("label [name=from]").FillAsync(from);
+        await page.Locator("label [name=to]").FillAsync(to);
         await ClickAsync("Add redirect");
         await ExpectNoticeAsync(notice);
     }

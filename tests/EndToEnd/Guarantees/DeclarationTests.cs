@@ -132,8 +132,12 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
     // The revision of the mirrors is that very count.
     [Fact, Trait("level", "quick")]
     public void No_document_has_the_field_in_which_MongoDB_counts_its_writes() =>
-        Assert.All(Collections.Schemas.Where(schema => schema.Name != "mirrors"), schema =>
-            Assert.Null(schema.GetType().GenericTypeArguments[0].GetProperty("Revision"))
+        Assert.Equal(
+            ["MirrorRecord"],
+            Collections
+                .Schemas.Select(schema => schema.GetType().GenericTypeArguments[0])
+                .Where(type => type.GetProperty("Revision") is not null)
+                .Select(type => type.Name)
         );
 
     [Fact, Trait("level", "quick")]

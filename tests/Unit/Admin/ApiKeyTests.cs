@@ -163,7 +163,7 @@ public sealed class ApiKeyTests
         using var browser = service.CreateClient(key: null);
         await SignInAsync(browser, IngestionFixture.ApiKey);
         Assert.Contains(
-            """<option value="review-all" selected>""",
+            """<option value="review-all" selected="">""",
             await SendFormAsync(browser, "/ops/keys/add", ("scope", "operate"), ("policy", "review-all"))
         );
         Assert.Contains(

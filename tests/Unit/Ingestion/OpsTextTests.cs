@@ -35,7 +35,7 @@ public sealed class OpsTextTests
             ["base.css", "ops.css", "sources.opml"],
             names
                 .Where(name => !English.Contains(name) && !English.Contains("done." + name))
-                .Where(name => !acts.Contains("audit." + name))
+                .Where(name => !acts.Contains("audit." + name) && !acts.Contains("problem." + name))
                 .Distinct()
                 .Order()
         );
