@@ -32,7 +32,7 @@ public sealed record FieldError(string Field, string Message)
         if (notice is null || form is null)
             return html;
         var error = page.CreateElement("span");
-        error.Id = notice.Id ?? "field-error";
+        error.Id = notice.GetAttribute("id") ?? "field-error";
         error.ClassName = notice.ClassName + " field-error";
         error.SetAttribute("role", "alert");
         error.TextContent = Message;
