@@ -45,7 +45,9 @@ public sealed class IngestionClientTests : HttpMessageHandler, IHttpClientFactor
     )
     {
         respond = () => new((HttpStatusCode)status) { Content = new StringContent(body) };
-        Assert.Equal(new Problem(expected, expectedStatus), (await Api.Articles.FindAsync("a")).Problem);
+        var problem = (await Api.Articles.FindAsync("a")).Problem!;
+
+        Assert.Equal(new Problem(expected, expectedStatus), problem with { Code = null });
     }
 
     protected override Task<HttpResponseMessage> SendAsync(
