@@ -34,20 +34,21 @@ public sealed class IngestionClientTests : HttpMessageHandler, IHttpClientFactor
     }
 
     [Theory]
-    [InlineData(412, """{"detail":"It has changed."}""", 412, "! It has changed.")]
-    [InlineData(503, """{"detail":"Storage is down."}""", 503, "! Storage is down.")]
-    [InlineData(502, "<html>", 503, "! Ingestion is not responding.")]
+    [InlineData(412, """{"detail":"It has changed."}""", 412, "! It has changed.", "outdated")]
+    [InlineData(503, """{"detail":"Storage is down."}""", 503, "! Storage is down.", "unavailable")]
+    [InlineData(502, "<html>", 503, "! Ingestion is not responding.", null)]
     public async Task A_rejection_keeps_its_explanation_and_anything_else_is_an_outage(
         int status,
         string body,
         int expectedStatus,
-        string expected
+        string expected,
+        string? code
     )
     {
         respond = () => new((HttpStatusCode)status) { Content = new StringContent(body) };
         var problem = (await Api.Articles.FindAsync("a")).Problem!;
 
-        Assert.Equal(new Problem(expected, expectedStatus), problem with { Code = null });
+        Assert.Equal(new Problem(expected, expectedStatus) { Code = code }, problem);
     }
 
     protected override Task<HttpResponseMessage> SendAsync(
