@@ -102,7 +102,7 @@ internal class PageCache(
         if (entry.Uses == S3FifoStore.MaxUses && entry.TryClaimPopular())
             PageBecamePopular?.Invoke(entry);
         var age = time.GetElapsedTime(entry.RequestedAt);
-        if (validity == PageValidity.Valid && age < TimeToLive && (!entry.Page.IsProvisional || age < ProvisionalLife))
+        if (validity == PageValidity.Valid && IsYoung(entry, age))
         {
             result = new(entry.Page, CacheState.Hit, age);
             return true;
@@ -181,6 +181,16 @@ internal class PageCache(
         return validity;
     }
 
+    private bool IsYoung(CacheEntry entry, TimeSpan age) =>
+        age < TimeToLive && (!entry.Page.IsProvisional || age < ProvisionalLife);
+
+    private CacheEntry? FindFresh(string target)
+    {
+        if (store.Find(target) is not { } entry || GetValidity(entry) != PageValidity.Valid)
+            return null;
+        return IsYoung(entry, time.GetElapsedTime(entry.RequestedAt)) ? entry : null;
+    }
+
     private CacheResult FindStale(string target) =>
         store.Find(target) is { } entry && GetValidity(entry) != PageValidity.Withdrawn
             ? new(entry.Page, CacheState.Stale, time.GetElapsedTime(entry.RequestedAt))
@@ -201,6 +211,9 @@ internal class PageCache(
 
     private async Task<RenderOutcome> RenderPageAsync(string target, IPAddress? client)
     {
+        // Another rendering may have ended since this reader missed the cache.
+        if (FindFresh(target) is { } fresh)
+            return new(fresh.Page, fresh.Sequence, IsCached: true);
         for (var attempt = 1; ; attempt++)
         {
             var (sequence, requestedAt) = (invalidations.CurrentSequence, time.GetTimestamp());

@@ -54,6 +54,21 @@ public sealed class PageCacheTests : PageCacheTestBase
     }
 
     [Fact]
+    public async Task A_reader_who_misses_just_before_a_rendering_ends_starts_no_second_one()
+    {
+        SetRenderedPage("one");
+        // The cache raises this event between its lookup and its decision to render.
+        Cache.PageBecamePopular += _ => WaitForOtherReader("/");
+        for (var reads = 0; reads < S3FifoStore.MaxUses; reads++)
+            await ReadPageAsync("/");
+        Cache.Evict(["home"], []);
+        SetRenderedPage("two");
+
+        Assert.Equal("two", (await ReadPageAsync("/")).Text);
+        Assert.Equal(2, Rendering.Requests.Count);
+    }
+
+    [Fact]
     public async Task A_hundred_concurrent_requests_for_an_uncacheable_page_render_once()
     {
         var hold = Rendering.HoldResponses();
@@ -254,4 +269,7 @@ public sealed class PageCacheTests : PageCacheTestBase
         Assert.Equal(text, Encoding.UTF8.GetString(page.GetBody(ref plain).Span));
         Assert.Equal(ContentCoding.Identity, plain);
     }
+
+    private void WaitForOtherReader(string target) =>
+        Assert.True(Task.Run(() => ReadPageAsync(target)).Wait(TimeSpan.FromSeconds(30)), "The other reader hangs.");
 }
