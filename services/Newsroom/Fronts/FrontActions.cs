@@ -64,7 +64,7 @@ internal sealed class FrontActions(
         async Task<Result<FrontReport>> ScheduleAsync() =>
             ParseFuture(form.Time) is { } at
                 ? await api.Fronts.LaunchAsync(id, at, form.Version)
-                : new Problem(text["fronts.error.time"]);
+                : new Problem(text["fronts.error.time"]).At("at");
 
         async Task<Result<FrontReport>> SetDraftAsync(Result<List<FrontSlot>> slots) =>
             !slots.Ok ? slots.Problem
@@ -133,9 +133,9 @@ internal sealed class FrontActions(
         // The field has no seconds, and may show an end that has passed.
         var until = form.Time == ToField(slots[index].Until, site.Value) ? slots[index].Until : ParseFuture(form.Time);
         if (form.Time.Length > 0 && until is null)
-            return new Problem(text["fronts.error.time"]);
+            return new Problem(text["fronts.error.time"]).At("until");
         if (form.Headline.Length > FrontSlot.MaxHeadline)
-            return new Problem(text["fronts.error.headline", FrontSlot.MaxHeadline]);
+            return new Problem(text["fronts.error.headline", FrontSlot.MaxHeadline]).At("headline");
         slots[index] = slots[index] with
         {
             Headline = form.Headline,

@@ -2,6 +2,8 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Newsroom.Fronts;
 
@@ -87,27 +89,29 @@ internal static class FrontRoutes
         var isEdit = form.Action == "edit";
         var front = await overviews.ReadAsync(id, isEdit ? null : form.Words);
         if (isEdit && (front.Ok || front.Problem.Status >= StatusCodes.Status500InternalServerError))
-            return PageResults.Render<FrontSlotPage>(
+            return Reject<FrontSlotPage>(
+                problem,
                 new
                 {
                     Overview = front.Value ?? FrontOverview.CreateUnread(id, form.Version),
                     ArticleId = form.Article,
                     Rejected = form,
-                    Problem = problem,
-                },
-                problem.Status
+                }
             );
         return front.Ok
-            ? PageResults.Render<FrontPage>(
-                new
-                {
-                    Overview = front.Value,
-                    Rejected = form,
-                    Problem = problem,
-                },
-                problem.Status
-            )
+            ? Reject<FrontPage>(problem, new { Overview = front.Value, Rejected = form })
             : PageResults.Error(front.Problem);
+    }
+
+    // These pages take the whole problem, because they show more for a conflict.
+    private static RejectedForm Reject<T>(Problem problem, object parameters)
+        where T : IComponent
+    {
+        return new(problem, message =>
+        {
+            var all = new RouteValueDictionary(parameters) { ["Problem"] = problem with { Detail = message } };
+            return new RazorComponentResult<T>(all) { StatusCode = problem.Status, PreventStreamingRendering = true };
+        });
     }
 
     private static async Task<IResult> PreviewAsync(string id, int? launch, IngestionClient api, HttpResponse response)

@@ -63,7 +63,7 @@ function show(fresh: HTMLElement, fields: Fields): void {
   const id = fields['article'];
   const near = focused || id ? [focused, `${id} up`, `${id} pin`, 'draft'] : [];
   const targets = near.map(key => `[data-focus="${CSS.escape(key ?? '')}"]:not(:disabled)`);
-  ['#front-problem', ...targets]
+  ['[aria-invalid]', '#front-problem', ...targets]
     .map(selector => fresh.querySelector<HTMLElement>(selector))
     .find(target => target !== null)
     ?.focus();
