@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Net;
 using Broadsheet.Localization;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Languages;
@@ -95,6 +97,62 @@ public sealed class NewsroomLanguageTests(BrowserFixture browser) : IClassFixtur
         );
         Assert.Equal("rights: the text has 501 characters; shorten it to 500.", reply["detail"]);
         Assert.Equal("tooLong rights 500", $"{reply["code"]} {reply["field"]} {reply["arguments.count"]}");
+    }
+
+    [Fact]
+    public async Task A_launch_time_that_has_passed_is_marked_at_its_field()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(
+            browser,
+            "administrator",
+            "/newsroom/fronts/home",
+            390,
+            language: "de"
+        );
+        await tab.Page.Locator("[name=time]").FillAsync("2020-01-01T10:00");
+        await tab.Page.Locator("[value=schedule]").ClickAsync();
+
+        await Assertions.Expect(tab.Page.Locator("label [role=alert] + [name=time][aria-invalid]")).ToBeFocusedAsync();
+        await Assertions.Expect(tab.Page.Locator("[name=time]")).ToHaveValueAsync("2020-01-01T10:00");
+        await tab.Page.AssertFitsAsync("language-de-front");
+    }
+
+    [Fact]
+    public async Task The_audit_log_and_the_history_of_settings_show_words_for_codes()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", language: "de");
+        var german = TextLibrary.BuiltIn.Open(TextSet.Newsroom, "de");
+        await tab.Person.SendFormAsync("/newsroom/newsletters/notifications", ("on", "on"));
+        await tab.Person.SendFormAsync("/newsroom/newsletters/notifications");
+
+        await tab.Page.GotoAsync("/newsroom/audit?action=settings.changed");
+        var entry = tab.Page.Locator(".people-audit a").First;
+        await Assertions.Expect(entry).ToHaveTextAsync(german["settings.field.notifications"]);
+        await tab.Page.AssertFitsAsync("language-de-audit");
+        await entry.ClickAndWaitAsync();
+        await Assertions.Expect(tab.Page.Locator("article").First.Locator("dd bdi")).ToHaveTextAsync(["Ein", "Aus"]);
+        await Assertions.Expect(tab.Page.Locator("#open-palette kbd")).ToHaveTextAsync("Strg K");
+        await tab.Page.AssertFitsAsync("language-de-history");
+    }
+
+    [Fact]
+    public async Task A_page_loads_the_texts_of_no_other_language()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", language: "de");
+        var draft = await tab.Person.PostJsonAsync("/newsroom/api/drafts", new { article = new { headline = "Ja" } });
+        var responses = new ConcurrentBag<IResponse>();
+        tab.Page.Response += (_, response) => responses.Add(response);
+        await tab.Page.GotoAsync($"/newsroom/drafts/{draft["id"]}");
+        await tab.Page.Locator(".text-page").WaitForAsync();
+
+        var loaded = "";
+        foreach (var response in responses.Where(one => one.Request.ResourceType is "document" or "script"))
+            loaded += WebUtility.HtmlDecode(await response.TextAsync());
+        var languages = TextLibrary.BuiltIn.ListLanguages(TextSet.Newsroom);
+        var found = languages.Where(language =>
+            loaded.Contains(TextLibrary.BuiltIn.Open(TextSet.Newsroom, language)["text.bulletList"])
+        );
+        Assert.Equal(["de"], found);
     }
 
     [Fact]

@@ -31,10 +31,12 @@ export interface Entry {
 
 const { nodes, marks } = schema;
 const isApple = /Mac|iP(hone|ad)/.test(navigator.platform);
-const keys = (names: string) => (isApple ? `⌘${names.replace('Alt+', '⌥')}` : `Ctrl+${names}`);
+const describeKeys = (host: TextHost, names: string) =>
+  isApple ? `⌘${names.replace('Alt+', '⌥')}` : `${host.t('key.control')}+${names}`;
 
 /** The entries of the menu that "/" and the plus button open. */
 export function listInsertEntries(host: TextHost): Entry[] {
+  const keys = (names: string) => describeKeys(host, names);
   const pictures =
     (isGallery: boolean): Command =>
     (_, dispatch, view) => {
@@ -107,6 +109,7 @@ export interface Tools {
 }
 
 export function listTools(host: TextHost): Record<'text' | 'link' | 'table', Tools> {
+  const keys = (names: string) => describeKeys(host, names);
   const link: Entry = { ...markEntry('link', marks.link), icon: 'link', command: askForLink(host), hint: keys('K') };
   const comment: Entry = { name: 'comment', icon: 'comment', command: askForComment(host), hint: keys('Alt+M') };
   const table = Object.entries(tableCommands).map(([name, command]) => ({ name, command }));
