@@ -44,6 +44,31 @@ public abstract class DocumentCollectionTests
     protected abstract void AddDatabase(IServiceCollection services);
 
     [Fact]
+    public async Task Records_are_found_by_several_ids_or_by_literal_prefixes()
+    {
+        var (notes, _) = Open(Schema);
+        foreach (var id in "a a.1 ab b c.+ c.+1 cc1 d%_ dxy".Split())
+            await notes.SetAsync(new(id), none);
+
+        Assert.Equal(["a", "b"], (await notes.FindAllAsync(["b", "a", "b", "z"], none)).Keys.Order());
+        var found = await notes.ListByPrefixAsync(["d%", "c.+", "a", "a."], none);
+        Assert.Equal("a a.1 ab c.+ c.+1 d%_".Split(), found.Select(note => note.Id));
+        Assert.Empty(await notes.ListByPrefixAsync([], none));
+    }
+
+    [Fact]
+    public async Task Records_are_counted_for_each_wanted_value()
+    {
+        var (notes, _) = Open(Schema);
+        foreach (var (index, owner) in "ada ada ada bo cy dee".Split().Index())
+            await notes.SetAsync(new($"{index}") { OwnerId = owner, IsDone = index is not (0 or 4) }, none);
+
+        var counts = await notes.CountByAsync(Note.ByOwnerId, ["ada", "bo", "cy"], Note.ByIsDone.Is(true));
+
+        Assert.Equal(new() { ["ada"] = 2, ["bo"] = 1 }, counts);
+    }
+
+    [Fact]
     public async Task A_record_is_set_found_replaced_and_removed()
     {
         var (notes, _) = Open(Schema);

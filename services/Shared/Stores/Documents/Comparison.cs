@@ -13,6 +13,9 @@ internal enum Comparison
     /// <summary>Equal to one of several values.</summary>
     In,
 
+    /// <summary>An id that begins with one of several strings.</summary>
+    BeginsWith,
+
     /// <summary>A string that has another in it, in the same case. No index helps.</summary>
     Contains,
 

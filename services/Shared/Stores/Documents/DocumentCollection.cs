@@ -39,6 +39,39 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
         return await SelectCountAsync(query, cancellation);
     }
 
+    /// <summary>Counts the matching records for each of some values of a field, in one operation.</summary>
+    /// <returns>The counts by value. A value without records is left out.</returns>
+    public async Task<Dictionary<string, long>> CountByAsync<TText>(
+        DocumentField<T, TText> field,
+        IEnumerable<TText> values,
+        params DocumentCondition<T>[] conditions
+    )
+        where TText : IEnumerable<char>?
+    {
+        var wanted = values.Distinct().ToList();
+        if (wanted is [])
+            return [];
+        var query = new DocumentQuery<T>([field.In(wanted), .. conditions]);
+        await PrepareAsync(query, CancellationToken.None);
+        return await SelectCountsAsync(query, field);
+    }
+
+    /// <summary>The existing records among some ids, in one operation.</summary>
+    public async Task<Dictionary<string, T>> FindAllAsync(IEnumerable<string> ids, CancellationToken cancellation)
+    {
+        var wanted = ids.Distinct().ToList();
+        if (wanted is [])
+            return [];
+        return (await SelectAsync(new(Id.In(wanted)), cancellation)).ToDictionary(record => record.Id);
+    }
+
+    /// <summary>The records whose id begins with one of some prefixes, by id and in one operation.</summary>
+    public Task<IReadOnlyList<T>> ListByPrefixAsync(IEnumerable<string> prefixes, CancellationToken cancellation) =>
+        SelectAsync(
+            new(new DocumentCondition<T>(Id.Name, Comparison.BeginsWith, prefixes.ToArray<object>())),
+            cancellation
+        );
+
     /// <summary>Whether the collection has a record.</summary>
     public async Task<bool> AnyAsync(CancellationToken cancellation) =>
         (await SelectAsync(new() { Limit = 1 }, cancellation)).Count > 0;
@@ -134,6 +167,11 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
     );
 
     private protected abstract Task<long> SelectCountAsync(DocumentQuery<T> query, CancellationToken cancellation);
+
+    private protected abstract Task<Dictionary<string, long>> SelectCountsAsync(
+        DocumentQuery<T> query,
+        DocumentField<T> field
+    );
 
     /// <summary>Lists at most a page of the records that have an entry in a range.</summary>
     private protected abstract Task<List<string>> SelectIdsAsync(

@@ -43,6 +43,20 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     private protected override Task<long> SelectCountAsync(DocumentQuery<T> query, CancellationToken cancellation) =>
         documents.CountDocumentsAsync(MongoQuery.ToFilter(query), cancellationToken: cancellation);
 
+    private protected override async Task<Dictionary<string, long>> SelectCountsAsync(
+        DocumentQuery<T> query,
+        DocumentField<T> field
+    )
+    {
+        var group = new BsonDocument
+        {
+            ["_id"] = "$" + MongoQuery.ToField(field.Name),
+            ["count"] = new BsonDocument("$sum", 1),
+        };
+        var rows = await documents.Aggregate().Match(MongoQuery.ToFilter(query)).Group(group).ToListAsync();
+        return rows.ToDictionary(row => row["_id"].AsString, row => row["count"].ToInt64());
+    }
+
     private protected override async Task<List<string>> SelectIdsAsync(
         ListIndex<T> index,
         string first,

@@ -46,10 +46,15 @@ internal static class MongoQuery
             Comparison.Greater => new("$gt", value),
             Comparison.AtLeast => new("$gte", value),
             Comparison.Contains => new("$regex", Regex.Escape(value.AsString)),
+            Comparison.BeginsWith => new("$in", new BsonArray(value.AsBsonArray.Select(ToPrefixPattern))),
             _ => new("$in", value),
         };
         return new(ToField(condition.Name), test);
     }
+
+    // MongoDB reads an anchored literal as a range of the index.
+    private static BsonValue ToPrefixPattern(BsonValue prefix) =>
+        new BsonRegularExpression("^" + Regex.Escape(prefix.AsString));
 
     private static BsonValue ToValue(object? value) =>
         value switch
@@ -60,6 +65,6 @@ internal static class MongoQuery
             _ => BsonValue.Create(value),
         };
 
-    private static string ToField(string property) =>
+    public static string ToField(string property) =>
         property == nameof(IDocument.Id) ? "_id" : JsonNamingPolicy.CamelCase.ConvertName(property);
 }

@@ -40,6 +40,17 @@ public sealed class SqliteDocumentCollection<T> : DocumentCollection<T>
         return Task.FromResult(sqlite.Read(file => file.Query(row => row.GetInt64(0), sql, values))[0]);
     }
 
+    private protected override Task<Dictionary<string, long>> SelectCountsAsync(
+        DocumentQuery<T> query,
+        DocumentField<T> field
+    )
+    {
+        var (where, values) = table.ToWhere(query);
+        var sql = $"SELECT {table.ToSql(field.Name)}, count(*) FROM {Schema.Name} WHERE {where} GROUP BY 1";
+        var rows = sqlite.Read(file => file.Query(row => (row.GetString(0), row.GetInt64(1)), sql, values));
+        return Task.FromResult(rows.ToDictionary());
+    }
+
     private protected override Task<List<string>> SelectIdsAsync(
         ListIndex<T> index,
         string first,

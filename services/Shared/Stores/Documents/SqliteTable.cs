@@ -88,6 +88,8 @@ internal sealed class SqliteTable<T>
             Comparison.Greater => $"{field} > $v{at}",
             Comparison.AtLeast => $"{field} >= $v{at}",
             Comparison.Contains => $"instr({field}, $v{at}) > 0",
+            Comparison.BeginsWith => $"id IN (SELECT own.id FROM json_each($v{at}) CROSS JOIN {name} own "
+                + "ON own.id >= value AND own.id < value || char(0x10FFFF))",
             _ => $"{field} IN (SELECT value FROM json_each($v{at}))",
         };
     }
