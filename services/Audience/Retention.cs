@@ -42,7 +42,7 @@ internal sealed class Retention(
 
     private async Task PurgeAsync(Sending sending, CancellationToken stopping)
     {
-        var counts = sending.Counts ?? await store.CountAsync(sending.Id, isFinished: true, stopping);
+        var counts = sending.Counts ?? await store.CountAsync(sending.Id, isFinished: true);
         await sendings.ChangeAsync(sending.Id, known => known with { Counts = counts }, stopping);
         await recipients.RemoveAsync(Recipient.Select(sending.Id), stopping);
         // Mail stays for the archive.

@@ -26,7 +26,7 @@ internal sealed class BanDesk(
         await FindKnownAsync(id) is { } commenter ? await commenters.DescribeAsync(commenter) : Missing;
 
     public async Task<List<CommenterDetails>> ListBannedAsync() =>
-        [.. await Task.WhenAll((await commenters.ListBannedAsync()).Select(commenters.DescribeAsync))];
+        await commenters.DescribeAllAsync(await commenters.ListBannedAsync());
 
     public async Task<Result<CommenterDetails>> BanAsync(string id, BanOrder order)
     {

@@ -38,7 +38,7 @@ internal sealed class CommentLister(
         {
             OrderBy = key,
             IsDescending = !isQueue,
-            Limit = DeskReach.PageSize,
+            Limit = DeskReach.BatchSize,
         };
         if (query.Author is not null)
             selected = selected.And(Comment.ByMemberId.Is(query.Author));
@@ -85,13 +85,15 @@ internal sealed class CommentLister(
     )
     {
         var answeredIds = items.Select(item => item.Record.ReplyToId).OfType<string>();
-        var answered = await comments.ListAsync(new(Comment.ById.In(answeredIds)), default);
-        var articleIds = items.Select(item => item.Article?.Id).OfType<string>().Distinct();
-        var chosen = await threads.ListAsync(new(CommentThread.ById.In(articleIds)), default);
-        var featuredIds = chosen.SelectMany(thread => thread.FeaturedIds).ToHashSet();
-        var authors = new Dictionary<string, CommenterDetails>();
-        foreach (var id in items.Select(item => item.Record.MemberId).OfType<string>().Distinct())
-            authors[id] = await commenters.DescribeAsync(await commenters.FindAsync(id) ?? new(id));
+        var answered = await comments.FindAllAsync(answeredIds, default);
+        var chosen = await threads.FindAllAsync(items.Select(item => item.Article?.Id).OfType<string>(), default);
+        var featuredIds = chosen.Values.SelectMany(thread => thread.FeaturedIds).ToHashSet();
+        var memberIds = items.Select(item => item.Record.MemberId).OfType<string>().Distinct();
+        var authors = await commenters.DescribeMembersAsync([.. memberIds]);
+        var queuedIds = items.Where(item => item.Record.QueueKey is not null).Select(item => item.Record.Id).ToList();
+        var reported = queuedIds is []
+            ? []
+            : await reports.ListAsync(new(CommentReport.ByCommentId.In(queuedIds)), default);
 
         var details = new List<CommentDetails>();
         foreach (var (comment, article) in items)
@@ -113,17 +115,19 @@ internal sealed class CommentLister(
                     HasGuestAddress = comment.AddressHash is not null,
                     Reason = comment.Reason,
                     IsRemovedByBan = comment.StateBeforeBan is not null,
-                    Parent = answered.FirstOrDefault(one => one.Id == comment.ReplyToId && one.HasWords())?.Show(),
-                    Reports = comment.QueueKey is null ? [] : await ListReportsAsync(comment),
+                    Parent = answered
+                        .Values.FirstOrDefault(one => one.Id == comment.ReplyToId && one.HasWords())
+                        ?.Show(),
+                    Reports = ListOpenReports(comment, reported),
                     Author = authors.GetValueOrDefault(comment.MemberId ?? ""),
                 }
             );
         return details;
     }
 
-    private async Task<List<ReportDetails>> ListReportsAsync(Comment comment)
+    private static List<ReportDetails> ListOpenReports(Comment comment, IReadOnlyList<CommentReport> reported)
     {
-        var open = await reports.ListAsync(CommentReport.SelectOpen(comment), default);
+        var open = reported.Where(report => report.CommentId == comment.Id && report.Review == comment.Reviews);
         return
         [
             .. open.OrderByDescending(report => report.Created)

@@ -26,7 +26,7 @@ internal sealed class CommentSearch(
         List<Comment> found = [.. await comments.ListAsync(newest.And(Comment.ByAddressHash.Is(addressHash)), default)];
         if (await members.FindByReaderAsync(addressHash) is { } member)
             found.AddRange(await comments.ListAsync(newest.And(Comment.ByMemberId.Is(member.Id)), default));
-        return [.. found.OrderByDescending(comment => comment.Order, StringComparer.Ordinal).Take(DeskReach.PageSize)];
+        return [.. found.OrderByDescending(comment => comment.Order, StringComparer.Ordinal).Take(DeskReach.BatchSize)];
     }
 
     /// <summary>A page of the comments whose name or text has all the words.</summary>

@@ -50,17 +50,41 @@ internal sealed class CommenterStore(
     public Task<long> CountAsync(string memberId, CommentState state) =>
         comments.CountAsync(Select(memberId, state), default);
 
-    public async Task<CommenterDetails> DescribeAsync(Commenter commenter)
+    public async Task<CommenterDetails> DescribeAsync(Commenter commenter) => (await DescribeAllAsync([commenter]))[0];
+
+    public async Task<List<CommenterDetails>> DescribeAllAsync(List<Commenter> records)
     {
-        var id = commenter.MemberId ?? commenter.Id;
-        return new(
-            id,
-            commenter.Name,
-            await CountAsync(id, CommentState.Published),
-            await CountAsync(id, CommentState.Rejected),
-            commenter.IsWatched,
-            commenter.FindBan(time.Now())
+        var ids = records.ConvertAll(commenter => commenter.MemberId ?? commenter.Id);
+        var published = await CountByMemberAsync(CommentState.Published);
+        var rejected = await CountByMemberAsync(CommentState.Rejected);
+        return
+        [
+            .. records.Zip(ids, (commenter, id) =>
+                new CommenterDetails(
+                    id,
+                    commenter.Name,
+                    published.GetValueOrDefault(id),
+                    rejected.GetValueOrDefault(id),
+                    commenter.IsWatched,
+                    commenter.FindBan(time.Now())
+                )
+            ),
+        ];
+
+        Task<Dictionary<string, long>> CountByMemberAsync(CommentState state) =>
+            comments.CountByAsync(Comment.ByMemberId, ids, Comment.ByState.Is(state));
+    }
+
+    /// <summary>Describes each of some members, also one without a record.</summary>
+    public async Task<Dictionary<string, CommenterDetails>> DescribeMembersAsync(List<string> memberIds)
+    {
+        var own = await commenters.FindAllAsync(memberIds, default);
+        var others = memberIds.Except(own.Keys).ToList();
+        var merged = others is [] ? [] : await commenters.ListAsync(new(Commenter.ByMemberId.In(others)), default);
+        var records = memberIds.ConvertAll(id =>
+            own.GetValueOrDefault(id) ?? merged.Where(one => one.MemberId == id).MaxBy(one => one.Changed) ?? new(id)
         );
+        return memberIds.Zip(await DescribeAllAsync(records)).ToDictionary();
     }
 
     /// <summary>Changes a member's record, which is created if there is none.</summary>

@@ -11,6 +11,9 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
 {
     public const int PageSize = 50;
 
+    /// <summary>The records of one read. One beyond the page tells that there is a next page.</summary>
+    public const int BatchSize = PageSize + 1;
+
     // A caller with a narrow limit gets a shorter page instead of a long wait.
     private const int MaxBatches = 20;
 
@@ -41,7 +44,7 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
             : new Dictionary<string, CommentedArticle>();
 
     /// <summary>Reads records until those within a limit fill a page.</summary>
-    /// <param name="read">Reads a page of records after a key.</param>
+    /// <param name="read">Reads <see cref="BatchSize"/> records after a key.</param>
     /// <param name="getKey">The key by which they are sorted.</param>
     /// <param name="after">The key of the last record of the page before.</param>
     /// <param name="sections">The caller's limit.</param>
@@ -54,20 +57,22 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
         where T : IReaderRecord
     {
         var items = new List<(T, CommentedArticle?)>();
-        for (var batches = 0; batches < MaxBatches && items.Count < PageSize; batches++)
+        for (var batches = 0; batches < MaxBatches; batches++)
         {
             var batch = await read(after);
             var articles = await FindAllAsync(batch.Select(record => record.ArticleId));
             if (!articles.Ok)
                 return articles.Problem;
-            foreach (var record in batch.TakeWhile(_ => items.Count < PageSize))
+            foreach (var record in batch)
             {
+                if (items.Count == PageSize)
+                    return new DeskPage<T>(items, after);
                 after = getKey(record);
                 var article = articles.Value.GetValueOrDefault(record.ArticleId ?? "");
                 if (Includes(sections, article))
                     items.Add((record, article));
             }
-            if (batch.Count < PageSize && items.Count < PageSize)
+            if (batch.Count < BatchSize)
                 return new DeskPage<T>(items, null);
         }
         return new DeskPage<T>(items, (await read(after)).Count > 0 ? after : null);

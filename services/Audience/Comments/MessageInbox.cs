@@ -25,7 +25,7 @@ internal sealed class MessageInbox(
         {
             OrderBy = ReaderMessage.ByOrder,
             IsDescending = true,
-            Limit = DeskReach.PageSize,
+            Limit = DeskReach.BatchSize,
         };
 
     /// <summary>Stores a message as its sender has typed it. The same one on the same day is stored once.</summary>

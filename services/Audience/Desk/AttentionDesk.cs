@@ -52,8 +52,10 @@ internal sealed class AttentionDesk(
                 ))
             );
         all.AddRange((await payments.ListUnclearDonationsAsync()).Select(found => new AttentionItem(found)));
-        var page = all.OrderBy(item => item.Discrepancy.Kind).Skip(skip).Take(AudienceClient.PageSize);
-        return new(await Task.WhenAll(page.Select(AddAddressAsync)), all.Count, await reconciler.FindLastTimeAsync());
+        var page = all.OrderBy(item => item.Discrepancy.Kind).Skip(skip).Take(AudienceClient.PageSize).ToList();
+        var addresses = await members.FindAddressesAsync(page.Select(item => item.MemberId).OfType<string>());
+        var items = page.Select(item => item with { Email = addresses.GetValueOrDefault(item.MemberId ?? "") });
+        return new([.. items], all.Count, await reconciler.FindLastTimeAsync());
     }
 
     /// <summary>Gives a customer to the account of an address, also if another member has it.</summary>
@@ -161,10 +163,4 @@ internal sealed class AttentionDesk(
         if (await sync.FetchAsync(customerId, default) is not null)
             await sync.QueueAsync(customerId);
     }
-
-    private async Task<AttentionItem> AddAddressAsync(AttentionItem item) =>
-        item with
-        {
-            Email = (await members.FindReaderAsync(await members.FindAsync(item.MemberId)))?.Email,
-        };
 }

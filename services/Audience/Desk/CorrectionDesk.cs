@@ -37,7 +37,7 @@ internal sealed class CorrectionDesk(
         var reports = new List<SendingReport>();
         foreach (var channel in sources.GroupBy(source => source.IsPush))
             if (await OrderAsync(order, channel.Key, channel.Min(source => source.Due)) is { } ordered)
-                reports.Add(await store.ReportAsync(ordered, default));
+                reports.Add(await store.ReportAsync(ordered));
         mail.Wake();
         push.Wake();
         return reports is []

@@ -36,7 +36,7 @@ internal sealed class FailureDesk(
         ));
         var next = rows.Count == AudienceClient.PageSize ? rows[^1].Row.GetReaderId() : null;
         return new SendingResults(
-            await store.ReportAsync(sending, default),
+            await store.ReportAsync(sending),
             await bounces.CountSuppressedAsync(id),
             failures,
             next

@@ -32,7 +32,7 @@ internal sealed class SendingDesk(
         await follower.RunAsync(default);
         var earlier = Sending.ByDue.LessThan(before ?? DateTimeOffset.MaxValue);
         var found = await store.ListAsync(isPush, AudienceClient.PageSize, default, earlier);
-        return await Task.WhenAll(found.Select(sending => store.ReportAsync(sending, default)));
+        return [.. await store.ReportAllAsync(found)];
     }
 
     /// <summary>Mails an article. Until that has begun, a second order only changes its time.</summary>
@@ -65,7 +65,7 @@ internal sealed class SendingDesk(
         if (!ordered.IsImmediate)
             await follower.TryFollowAsync([ordered], default);
         mail.Wake();
-        return await store.ReportAsync(ordered, default);
+        return await store.ReportAsync(ordered);
     }
 
     public async Task<List<Sending>> ListWaitingAsync(string articleId)
@@ -103,7 +103,7 @@ internal sealed class SendingDesk(
         if (action == SendingAction.UndoSuppressions)
         {
             await bounces.UndoAsync(id);
-            return await store.ReportAsync(sending, default);
+            return await store.ReportAsync(sending);
         }
         if (Apply(sending, action) is not null)
         {
@@ -122,7 +122,7 @@ internal sealed class SendingDesk(
                 "The sending has changed meanwhile. Look at it again.",
                 StatusCodes.Status409Conflict
             ).WithCode("outdated")
-            : await store.ReportAsync(changed, default);
+            : await store.ReportAsync(changed);
     }
 
     // The records of its recipients let a cancelled sending go on with those who lack the mail.
@@ -154,7 +154,7 @@ internal sealed class SendingDesk(
             default
         );
         mail.Wake();
-        return await store.ReportAsync(stored!, default);
+        return await store.ReportAsync(stored!);
     }
 
     private void Wake()

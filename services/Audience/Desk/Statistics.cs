@@ -49,21 +49,8 @@ internal sealed class Statistics(
             Left = hasCharts ? totals.Left : [],
             WebhookConfirmationUrl =
                 confirmation?.Time > time.Now() - SesReports.ConfirmationLifetime ? confirmation.Value : null,
-            Sent = hasCharts ? await CountByDayAsync(CountAcceptedAsync) : [],
+            Sent = hasCharts ? await CountAcceptedAsync(cancellation) : [],
         };
-
-        async Task<long> CountAcceptedAsync(DateTimeOffset from, DateTimeOffset to)
-        {
-            var due = await sendings.ListAsync(
-                false,
-                int.MaxValue,
-                cancellation,
-                Sending.ByDue.AtLeast(from),
-                Sending.ByDue.LessThan(to)
-            );
-            var reports = await Task.WhenAll(due.Select(sending => sendings.ReportAsync(sending, cancellation)));
-            return reports.Sum(report => report.Counts.Accepted);
-        }
     }
 
     public async Task<SentCount> CountSentAsync(string articleId, CancellationToken cancellation)
@@ -109,6 +96,19 @@ internal sealed class Statistics(
                 Reader.SelectSubscribers(null).And(Reader.ByJoined.AtLeast(from), Reader.ByJoined.LessThan(to)),
                 cancellation
             );
+    }
+
+    private async Task<List<DayReadCount>> CountAcceptedAsync(CancellationToken cancellation)
+    {
+        // One more day covers any time zone.
+        var isRecent = Sending.ByDue.AtLeast(time.Now().AddDays(-ChartDays - 1));
+        var reports = await sendings.ReportAllAsync(
+            await sendings.ListAsync(false, int.MaxValue, cancellation, isRecent)
+        );
+        return await CountByDayAsync(
+            (from, to) =>
+                Task.FromResult(reports.Where(one => one.Due >= from && one.Due < to).Sum(one => one.Counts.Accepted))
+        );
     }
 
     private async Task<List<DayReadCount>> CountByDayAsync(Func<DateTimeOffset, DateTimeOffset, Task<long>> count)

@@ -57,6 +57,14 @@ internal sealed class MemberStore(
     public async Task<Reader?> FindReaderAsync(Member? member) =>
         member?.ReaderId is { } id && await readers.FindAsync(id, default) is { Email: not null } found ? found : null;
 
+    /// <summary>The e-mail addresses of some accounts, by their ids. Erased ones are left out.</summary>
+    public async Task<Dictionary<string, string?>> FindAddressesAsync(IEnumerable<string> ids)
+    {
+        var found = (await members.FindAllAsync(ids, default)).Values.Where(one => one.ReaderId is not null).ToList();
+        var owners = await readers.FindAllAsync(found.Select(member => member.ReaderId!), default);
+        return found.ToDictionary(member => member.Id, member => owners.GetValueOrDefault(member.ReaderId!)?.Email);
+    }
+
     public IAsyncEnumerable<Member> ScanAsync(CancellationToken cancellation) =>
         members.ScanPagesAsync(cancellation).Where(member => member.ReaderId is not null);
 

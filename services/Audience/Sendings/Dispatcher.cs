@@ -148,7 +148,7 @@ internal sealed partial class Dispatcher<TChannel>(
         );
         if (waiting is not [var next, ..])
         {
-            var counts = await store.CountAsync(sending.Id, isFinished: true, stopping);
+            var counts = await store.CountAsync(sending.Id, isFinished: true);
             return now => Advance(now) with { State = SendingState.Done, Counts = counts };
         }
         if (!StoredTimes.IsDue(next.Time, time.Now()))

@@ -56,7 +56,7 @@ internal sealed class ScheduleFollower(
         var waiting = listed.Where(MailSchedule.IsWaiting).ToLookup(sending => sending.Articles);
         var found = await timelines.ListAsync(waiting.Select(same => same.Key), cancellation);
         foreach (var article in found.Value ?? [])
-        foreach (var seen in waiting[article.Id])
+        foreach (var seen in waiting[article.Id].Where(one => MailSchedule.Follow(one, article, time.Now()) != one))
             // An order that came meanwhile is newer than this timeline.
             await sendings.ChangeAsync(
                 seen.Id,

@@ -83,27 +83,8 @@ internal sealed class SendingStore(
         CancellationToken cancellation
     ) => recipients.ListAsync(new(Recipient.ById.In(ids.ToList())), cancellation);
 
-    public async Task<RecipientCounts> CountAsync(string id, bool isFinished, CancellationToken cancellation)
-    {
-        var abandoned = Recipient.Select(
-            id,
-            RecipientState.Claimed,
-            isFinished ? [] : [Recipient.ByTime.LessThan(time.Now() - ClaimLifetime)]
-        );
-        var saved = await recipients.CountAsync(Recipient.SelectSaved(id), cancellation);
-        return new(
-            await CountInAsync(RecipientState.Accepted),
-            await CountInAsync(RecipientState.Waiting),
-            await CountInAsync(RecipientState.Refused) - saved,
-            await CountInAsync(RecipientState.Unknown) + await recipients.CountAsync(abandoned, cancellation)
-        )
-        {
-            Saved = saved,
-        };
-
-        Task<long> CountInAsync(RecipientState state) =>
-            recipients.CountAsync(Recipient.Select(id, state), cancellation);
-    }
+    public async Task<RecipientCounts> CountAsync(string id, bool isFinished) =>
+        (await CountAllAsync([id], isFinished))[id];
 
     /// <summary>The messages of a sending with a story. Without its recipients, all its messages count.</summary>
     public async Task<long> CountReachedAsync(Sending sending, string articleId, CancellationToken cancellation)
@@ -145,7 +126,19 @@ internal sealed class SendingStore(
         return [.. blocks.DistinctBy(block => block.Domain)];
     }
 
-    public async Task<SendingReport> ReportAsync(Sending sending, CancellationToken cancellation) =>
+    public async Task<SendingReport> ReportAsync(Sending sending) => (await ReportAllAsync([sending]))[0];
+
+    public async Task<List<SendingReport>> ReportAllAsync(IReadOnlyList<Sending> listed)
+    {
+        var unfinished = listed.Where(sending => sending.Counts is null).Select(sending => sending.Id);
+        var counts = await CountAllAsync([.. unfinished], isFinished: false);
+        var reports = new List<SendingReport>();
+        foreach (var sending in listed)
+            reports.Add(Report(sending, sending.Counts ?? counts[sending.Id], await ListBlocksAsync(sending)));
+        return reports;
+    }
+
+    private SendingReport Report(Sending sending, RecipientCounts counts, List<DomainBlock> blocks) =>
         new()
         {
             Id = sending.Id,
@@ -163,9 +156,9 @@ internal sealed class SendingStore(
                     ? sending.NotBefore
                     : null,
             HasMassBounce = sending.HasMassBounce,
-            Blocks = await ListBlocksAsync(sending),
+            Blocks = blocks,
             Total = sending.Total,
-            Counts = sending.Counts ?? await CountAsync(sending.Id, isFinished: false, cancellation),
+            Counts = counts,
         };
 
     /// <summary>Restores a sending. An unfinished one may have gone on after the backup, so a person decides.</summary>
@@ -179,6 +172,34 @@ internal sealed class SendingStore(
                 : restored,
             cancellation
         );
+
+    private async Task<Dictionary<string, RecipientCounts>> CountAllAsync(List<string> ids, bool isFinished)
+    {
+        var accepted = await CountInAsync(RecipientState.Accepted);
+        var waiting = await CountInAsync(RecipientState.Waiting);
+        var saved = await CountInAsync(RecipientState.Refused, Recipient.ByIsSaved.Is(true));
+        var refused = await CountInAsync(RecipientState.Refused);
+        var unknown = await CountInAsync(RecipientState.Unknown);
+        var abandoned = await CountInAsync(
+            RecipientState.Claimed,
+            isFinished ? [] : [Recipient.ByTime.LessThan(time.Now() - ClaimLifetime)]
+        );
+        return ids.ToDictionary(
+            id => id,
+            id => new RecipientCounts(
+                accepted.GetValueOrDefault(id),
+                waiting.GetValueOrDefault(id),
+                refused.GetValueOrDefault(id) - saved.GetValueOrDefault(id),
+                unknown.GetValueOrDefault(id) + abandoned.GetValueOrDefault(id)
+            )
+            {
+                Saved = saved.GetValueOrDefault(id),
+            }
+        );
+
+        Task<Dictionary<string, long>> CountInAsync(RecipientState state, params DocumentCondition<Recipient>[] more) =>
+            recipients.CountByAsync(Recipient.BySendingId, ids, [Recipient.ByState.Is(state), .. more]);
+    }
 
     // Counted anew, so that a block ends when its mails have been sent again.
     private async Task<List<DomainBlock>> ListBlocksAsync(Sending sending)
