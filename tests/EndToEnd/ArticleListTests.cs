@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -25,6 +26,35 @@ public abstract class ArticleListTests(TestSite site)
         Assert.Equal([stories[1].Id], await ListAsync($"order=newest&{query}&after={first["next"]}"));
         Assert.Equal([stories[1].Id, stories[2].Id], await ListAsync(query));
         Assert.Empty(await ListAsync($"order=newest&{query}&since=2099-01-01T00:00:00Z"));
+    }
+
+    [Fact]
+    public async Task Ids_select_articles_within_the_other_filters_and_a_section_limit()
+    {
+        TestStory[] stories = [story, new(site), new(site)];
+        foreach (var one in stories)
+        {
+            await one.PostAsync(new { section = one == story ? "Sport" : "Culture" });
+            await one.ReadAsync();
+        }
+        var ids = $"ids={stories[2].Id},unknown,{story.Id}";
+        Assert.Equal([story.Id, stories[2].Id], await ListAsync(ids));
+        Assert.Equal([stories[2].Id], await ListAsync(ids + "&section=culture"));
+        var first = await story.SendAsync($"GET /api/articles?{ids}&limit=1");
+        Assert.Equal([stories[2].Id], await ListAsync($"{ids}&after={first["next"]}"));
+
+        var key = await ApiCall.CreateKeyAsync(
+            site,
+            new
+            {
+                label = "Sport",
+                sections = "sport".Split(),
+                scopes = "read".Split(),
+            }
+        );
+        var limited = await story.SendAsync("GET /api/articles?" + ids, header: key);
+        Assert.Equal((story.Id, null), (limited["articles.0.id"], limited["articles.1.id"]));
+        Assert.Equal(400, (await story.SendAsync("GET /api/articles?ids=" + new string(',', 200))).Status);
     }
 
     [Fact, Trait("level", "quick")]

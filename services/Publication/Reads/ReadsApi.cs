@@ -17,7 +17,6 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
 
     // A key with a section limit gets its articles from among so many of the most read.
     private const int MaxCandidates = 300;
-    private const int ParallelReads = 10;
 
     private static readonly TimeSpan HeadlineLimit = TimeSpan.FromSeconds(3);
 
@@ -107,35 +106,38 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
         CancellationToken cancellation
     )
     {
-        var (found, isDown) = (new List<ArticleReadCount>(), false);
-        foreach (var batch in ranked.Take(MaxCandidates).Chunk(ParallelReads).TakeWhile(_ => found.Count < limit))
+        var candidates = ranked.Take(MaxCandidates).ToList();
+        var found = new List<ArticleReadCount>();
+        // Most lists are full after the first batch.
+        foreach (var batch in candidates.Chunk(Math.Max(1, limit * 2)).TakeWhile(_ => found.Count < limit))
         {
-            var states = await Task.WhenAll(batch.Select(article => FindAsync(article.Id)));
-            isDown = states.Any(state => state.Problem?.Status >= 500);
-            if (isDown && sections is not null)
+            var page = await ListAsync([.. batch.Select(article => article.Id)], cancellation);
+            if (!page.Ok && sections is not null)
                 return StorageClient.Unreachable;
-            foreach (var ((id, count), state) in batch.Zip(states))
-                if (
-                    state.Value?.Article is { } article
-                        ? !article.IsErased() && SectionLimit.Includes(sections, article)
-                        : state.Problem!.Status >= 500
-                )
-                    found.Add(new(id, count, state.Value?.Article.Headline, state.Value?.Article.Path));
+            if (!page.Ok)
+                return candidates
+                    .Take(limit)
+                    .Select(one => new ArticleReadCount(one.Id, one.Reads, null, null))
+                    .ToList();
+            var listed = page.Value.Articles.ToDictionary(article => article.Id);
+            foreach (var (id, count) in batch)
+                if (listed.TryGetValue(id, out var article) && IsReached(article))
+                    found.Add(new(id, count, article.Headline, article.Path));
         }
         return found.Take(limit).ToList();
 
-        async Task<Result<ArticleState>> FindAsync(string id)
+        bool IsReached(ListedArticle article) => SectionLimit.Includes(sections, SectionLimit.ToPath(article.Section));
+    }
+
+    private async Task<Result<ArticleListPage>> ListAsync(List<string> ids, CancellationToken cancellation)
+    {
+        try
         {
-            try
-            {
-                return isDown
-                    ? StorageClient.Unreachable
-                    : await storage.FindStateAsync(id, cancellation).WaitAsync(HeadlineLimit, cancellation);
-            }
-            catch (TimeoutException)
-            {
-                return StorageClient.Unreachable;
-            }
+            return await storage.ListAsync(ids, cancellation).WaitAsync(HeadlineLimit, cancellation);
+        }
+        catch (TimeoutException)
+        {
+            return StorageClient.Unreachable;
         }
     }
 

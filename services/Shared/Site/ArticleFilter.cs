@@ -9,6 +9,9 @@ public sealed class ArticleFilter
     /// <summary>The value of <see cref="Has"/> for translations whose original has changed.</summary>
     public const string HasOriginalChange = "originalChange";
 
+    /// <summary>The most ids of one request, which then fits any server's limit for a URL.</summary>
+    public const int MaxIds = 200;
+
     private readonly string? section;
     private readonly string? source;
     private readonly string? text;
@@ -27,6 +30,7 @@ public sealed class ArticleFilter
         (language, maker) = (Read(query, "language"), Read(query, "by"));
         originalId = Read(query, "translationOf");
         Story = Read(query, "story");
+        Ids = Read(query, "ids")?.Split(',');
         sectionNames = section?.Split('/', StringSplitOptions.TrimEntries) ?? [];
         sectionSlugs = SectionLimit.ToPath(sectionNames);
     }
@@ -36,6 +40,9 @@ public sealed class ArticleFilter
 
     /// <summary>The exact name of a story; null for all.</summary>
     public string? Story { get; }
+
+    /// <summary>The ids of the only articles to list; null for all.</summary>
+    public IReadOnlyList<string>? Ids { get; }
 
     public ArticleKind? Kind { get; private init; }
 
@@ -52,6 +59,8 @@ public sealed class ArticleFilter
     /// <summary>Reads a query. An unknown value is an error, because an empty list would mislead.</summary>
     public static Result<ArticleFilter> Parse(IQueryCollection query, TimeZoneInfo? zone = null)
     {
+        if (Read(query, "ids")?.Split(',').Length > MaxIds)
+            return new Problem($"ids: give at most {MaxIds}, with commas between them.");
         var times = new Dictionary<string, DateTimeOffset?>();
         foreach (var name in (string[])["publishedSince", "publishedBefore"])
             if (
@@ -81,6 +90,7 @@ public sealed class ArticleFilter
         (Kind is null || article.Kind == Kind)
         && !(article.FirstPublished < PublishedSince || article.FirstPublished >= PublishedBefore)
         && (originalId is null || article.TranslationOf?.Id == originalId)
+        && (Ids is null || Ids.Contains(article.Id))
         && (Story is null || article.Story == Story)
         && (maker is null || IsSame(by, maker))
         && (source is null || IsSame(article.Source.Name, source))

@@ -51,6 +51,7 @@ internal static class ArticleListing
         var (now, sections, found) = (time.Now(), SectionLimit.ReadHeader(request), new List<ListedArticle>());
         var subsets = ChooseSubsets(state, filter);
         var keys = subsets is [ArticleSubset.All] ? FilterKey.ForTerms(filter.ChooseTerms(sections)) : [];
+        var named = await FindNamedAsync(store, filter, cancellation);
         // Most lists are full after the first read.
         for (
             var (scanned, count) = (0, limit + 1);
@@ -58,8 +59,8 @@ internal static class ArticleListing
             (scanned, count) = (scanned + count, MaxLimit)
         )
         {
-            var page = filter.Story is { } story
-                ? await ReadStoryAsync(store, story, position, count, cancellation)
+            var page = named is not null
+                ? TakePage(named, position, count)
                 : await ReadAsync(store, subsets, keys, position, count, now, cancellation);
             var originals = await FindOriginalsAsync(store, page, cancellation);
             foreach (var stored in page)
@@ -130,17 +131,22 @@ internal static class ArticleListing
         return [.. (after.IsNewestFirst ? sorted.Reverse() : sorted).Take(count)];
     }
 
-    // A story has its own index, which is not in the order of the list.
-    private static async Task<List<StoredArticle>> ReadStoryAsync(
+    // Ids and stories have their own indexes, which are not in the order of the list.
+    private static async Task<IReadOnlyList<StoredArticle>?> FindNamedAsync(
         IArticleStore store,
-        string story,
-        ListPosition after,
-        int count,
+        ArticleFilter filter,
         CancellationToken cancellation
     )
     {
+        if (filter.Ids is { } ids)
+            return await store.FindAllAsync(ids, cancellation);
+        return filter.Story is { } story ? await store.FindByStoryAsync(story, MaxScanned, cancellation) : null;
+    }
+
+    private static List<StoredArticle> TakePage(IReadOnlyList<StoredArticle> articles, ListPosition after, int count)
+    {
         var direction = after.IsNewestFirst ? -1 : 1;
-        var sorted = (await store.FindByStoryAsync(story, MaxScanned, cancellation))
+        var sorted = articles
             .Where(stored => direction * Compare(stored) > 0)
             .OrderBy(stored => stored.StoredAt)
             .ThenBy(stored => stored.Id, StringComparer.Ordinal);

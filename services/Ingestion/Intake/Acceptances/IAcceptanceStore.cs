@@ -41,6 +41,9 @@ internal interface IAcceptanceStore
     /// <summary>The receipts of an article, or null if it was never accepted.</summary>
     Task<ReceiptState?> FindAsync(string articleId, CancellationToken cancellation);
 
+    /// <summary>The same for several articles, in their order and in one read.</summary>
+    Task<IReadOnlyList<ReceiptState?>> FindAllAsync(IReadOnlyList<string> ids, CancellationToken cancellation);
+
     /// <summary>
     /// Receipts with a higher id, in the order of their ids, for backups. A receipt has its own steps, even if the
     /// article is a copy of another one.

@@ -40,7 +40,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
             );
         journal = new(() => new MongoWriteJournal(database, ("receipts", "receipts")));
         adds = new(AddAsync, maxBatchSize: 16);
-        finds = new(FindAsync);
+        finds = new(FindAllAsync);
         stored = new(RecordAsync);
         raisings = new(RaiseAsync);
     }
@@ -310,7 +310,7 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
     public Task<ReceiptState?> FindAsync(string articleId, CancellationToken cancellation) =>
         finds.SubmitAsync(articleId, cancellation);
 
-    private async Task<IReadOnlyList<ReceiptState?>> FindAsync(
+    public async Task<IReadOnlyList<ReceiptState?>> FindAllAsync(
         IReadOnlyList<string> ids,
         CancellationToken cancellation
     )

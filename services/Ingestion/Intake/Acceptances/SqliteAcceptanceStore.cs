@@ -155,21 +155,34 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptance
             cancellation
         );
 
-    public Task<ReceiptState?> FindAsync(string articleId, CancellationToken cancellation) =>
-        sqlite.ReadOnWriterAsync(
+    public async Task<ReceiptState?> FindAsync(string articleId, CancellationToken cancellation) =>
+        (await FindAllAsync([articleId], cancellation))[0];
+
+    public async Task<IReadOnlyList<ReceiptState?>> FindAllAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    )
+    {
+        if (ids is [])
+            return [];
+        var receipts = await sqlite.ReadOnWriterAsync(
             connection =>
-                connection
-                    .Query(
-                        row => ReadReceipt(row, articleId),
-                        """
-                        SELECT own.received, own.fingerprint, whole.version, whole.stored, whole.path, whole.indexed_version, whole.indexed, whole.visible_version, whole.visible, parts.article
-                        FROM receipts own LEFT JOIN parts ON parts.id = own.id JOIN receipts whole ON whole.id = coalesce(parts.article, own.id) WHERE own.id = $id
-                        """,
-                        ("$id", articleId)
-                    )
-                    .SingleOrDefault(),
+                connection.Query(
+                    row => ReadReceipt(row, row.GetString(10)),
+                    """
+                    SELECT own.received, own.fingerprint, whole.version, whole.stored, whole.path,
+                        whole.indexed_version, whole.indexed, whole.visible_version, whole.visible, parts.article, own.id
+                    FROM receipts own LEFT JOIN parts ON parts.id = own.id
+                        JOIN receipts whole ON whole.id = coalesce(parts.article, own.id)
+                    WHERE own.id IN (SELECT value FROM json_each($ids))
+                    """,
+                    ("$ids", JsonSerializer.Serialize(ids))
+                ),
             cancellation
         );
+        var found = receipts.ToDictionary(receipt => receipt.Id);
+        return [.. ids.Select(found.GetValueOrDefault)];
+    }
 
     public Task<IReadOnlyList<ReceiptState>> ListReceiptsAsync(
         string after,

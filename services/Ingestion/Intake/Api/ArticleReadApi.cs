@@ -4,6 +4,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Intake.Api;
 
@@ -28,6 +29,7 @@ internal static class ArticleReadApi
                 new ApiParameter("order", "oldest (the default) or newest first."),
                 new ApiParameter("state", "published, embargoed, scheduled, withdrawn, killed; or review, rejected."),
                 new ApiParameter("has", "One of proposals, plans, pin, originalChange."),
+                new ApiParameter("ids", $"Up to {ArticleFilter.MaxIds} ids of articles, with commas between them."),
                 new ApiParameter("translationOf", "Id of an article, for its translations."),
                 new ApiParameter("story", "Name of a story, for its near copies and translations."),
                 new ApiParameter("publishedSince", "The earliest time of first publication: a date, or RFC 3339."),

@@ -90,11 +90,12 @@ internal static class ReviewApi
         if (!found.Ok)
             return found.Problem.ToHttpResult();
         var listed = new List<ListedArticle>();
-        foreach (var item in found.Value.Take(limit))
+        var items = found.Value.Take(limit).ToList();
+        var receipts = await services
+            .GetRequiredService<IAcceptanceStore>()
+            .FindAllAsync(items.ConvertAll(item => item.Id), request.HttpContext.RequestAborted);
+        foreach (var (item, live) in items.Zip(receipts))
         {
-            var live = await services
-                .GetRequiredService<IAcceptanceStore>()
-                .FindAsync(item.Id, request.HttpContext.RequestAborted);
             var article = item.Pending!.Article;
             listed.Add(
                 new ListedArticle(

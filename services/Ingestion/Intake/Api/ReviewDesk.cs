@@ -60,17 +60,20 @@ internal sealed partial class ReviewDesk(
             (since, id) = (DateTimeOffset.FromUnixTimeMilliseconds(milliseconds), last);
         }
         var page = new List<ReviewItem>();
+        // Items of one document share their time, so the rest of a begun millisecond comes first.
+        var isBegun = after is not null;
         while (page.Count < limit)
         {
-            // Items of one document share their time, so the rest of that millisecond comes first.
-            var found = await ScanAsync(ReviewItem.BySince.Is(since), ReviewItem.ById.GreaterThan(id));
             var following = isNewestFirst ? ReviewItem.BySince.LessThan(since) : ReviewItem.BySince.GreaterThan(since);
-            if (found.Count == 0)
-                found = await ScanAsync(following);
-            if (found.Count == 0)
-                break;
+            var found = isBegun
+                ? await ScanAsync(ReviewItem.BySince.Is(since), ReviewItem.ById.GreaterThan(id))
+                : await ScanAsync(following);
             page.AddRange(found.Where(isWanted).Take(limit - page.Count));
-            (since, id) = (found[^1].Since, found[^1].Id);
+            if (!isBegun && found.Count < ScanSize)
+                break;
+            isBegun = found.Count == ScanSize;
+            if (isBegun)
+                (since, id) = (found[^1].Since, found[^1].Id);
         }
         return page;
 

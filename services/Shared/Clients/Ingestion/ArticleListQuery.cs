@@ -14,6 +14,9 @@ public sealed record ArticleListQuery(int Limit, string? State = null, string? A
 
     public bool HasOriginalChange { get; init; }
 
+    /// <summary>Ids with commas between them.</summary>
+    public string? Ids { get; init; }
+
     public string? TranslationOf { get; init; }
 
     public string? Story { get; init; }

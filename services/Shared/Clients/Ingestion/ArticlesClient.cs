@@ -16,7 +16,7 @@ public sealed class ArticlesClient(IngestionClient api)
         api.GetAsync<ArticleListPage>(
             $"/api/articles{(query.IsOldestFirst ? "oldest" : "newest"):order}{query.Limit:limit}{query.State:state}"
                 + $"{query.After:after}{query.Text:text}{query.TranslationOf:translationOf}{query.Story:story}"
-                + $"{query.PublishedSince:publishedSince}{query.PublishedBefore:publishedBefore}"
+                + $"{query.PublishedSince:publishedSince}{query.PublishedBefore:publishedBefore}{query.Ids:ids}"
                 + $"{query.Section:section}{query.Author:author}{query.Kind:kind}{query.Language:language}"
                 + $"{(query.HasProposals ? "proposals" : query.HasOriginalChange ? "originalChange" : null):has}"
         );

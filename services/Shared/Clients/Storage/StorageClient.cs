@@ -45,6 +45,13 @@ public sealed class StorageClient(
             cancellation
         );
 
+    /// <summary>Lists up to <see cref="ArticleFilter.MaxIds"/> articles. Release 0.5 lists others instead.</summary>
+    public Task<Result<ArticleListPage>> ListAsync(IReadOnlyCollection<string> ids, CancellationToken cancellation) =>
+        GetAsync<ArticleListPage>(
+            $"/articles/list?limit={ids.Count}&ids={string.Join(',', ids.Select(Uri.EscapeDataString))}",
+            cancellation
+        );
+
     /// <summary>The current state of an article. Status 404: Storage does not have it. Status 503: no answer.</summary>
     public Task<Result<ArticleState>> FindStateAsync(string id, CancellationToken cancellation) =>
         GetAsync<ArticleState>($"/articles/{Uri.EscapeDataString(id)}/state", cancellation);
