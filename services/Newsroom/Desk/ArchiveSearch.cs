@@ -1,12 +1,10 @@
 using System.Globalization;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
-using Microsoft.Extensions.Options;
-using Microsoft.Extensions.Primitives;
 
 namespace Broadsheet.Newsroom.Desk;
 
@@ -14,13 +12,7 @@ namespace Broadsheet.Newsroom.Desk;
 /// Finds published articles by the site's search, which covers the whole archive. The article API compares the words
 /// with only 10,000 articles a request.
 /// </summary>
-internal sealed class ArchiveSearch(
-    SearchClient search,
-    StoredArticles stored,
-    Actor actor,
-    IOptions<SiteOptions> site,
-    UiText text
-)
+internal sealed class ArchiveSearch(SearchClient search, IngestionClient api, Actor actor, UiText text)
 {
     private const string PagePrefix = "page-";
 
@@ -33,7 +25,7 @@ internal sealed class ArchiveSearch(
     /// </summary>
     public async Task<RowGroup?> FindAsync(DeskQuery query, CancellationToken cancellation)
     {
-        if (ParsePage(query.After) is not { } first || CreateFilter(query).Value is not { } filter)
+        if (ParsePage(query.After) is not { } first)
             return null;
         for (var page = first; ; page++)
         {
@@ -46,14 +38,13 @@ internal sealed class ArchiveSearch(
                 .Hits.Where(hit => actor.Reaches(SectionLimit.ToPath(hit.Section)))
                 .Select(hit => hit.Id)
                 .ToList();
-            var found = await stored.FindAllAsync(ids, cancellation);
-            var rows = ids.Select(id => found[id].Value)
-                .Where(current =>
-                    current is { State: ArticleStates.Published } && filter.Matches(current.Article, null)
-                )
-                .Select(current => DeskRow.FromArticle(current!))
-                .ToList();
-            var isDown = found.Values.Any(article => article.Problem?.Status >= 500);
+            var found = await ListAsync(ids, query);
+            // The API's own list then names the wrong filter.
+            if (found.Problem?.Status == StatusCodes.Status400BadRequest)
+                return null;
+            var listed = found.Value?.Articles.ToDictionary(article => article.Id) ?? [];
+            var rows = ids.Where(listed.ContainsKey).Select(id => DeskRow.FromArticle(listed[id])).ToList();
+            var isDown = !found.Ok;
             var next = page < response.Pages ? PagePrefix + (page + 1) : null;
             if (rows.Count > 0 || isDown || next is null || page - first + 1 == MaxPagesRead)
                 return new(query, rows, next)
@@ -73,19 +64,21 @@ internal sealed class ArchiveSearch(
             ? page
         : null;
 
-    private Result<ArticleFilter> CreateFilter(DeskQuery query) =>
-        ArticleFilter.Parse(
-            new QueryCollection(
-                new Dictionary<string, StringValues>
-                {
-                    ["section"] = query.Section,
-                    ["author"] = query.Author,
-                    ["kind"] = query.Kind,
-                    ["language"] = query.Language,
-                    ["publishedSince"] = DeskQuery.Format(query.From),
-                    ["publishedBefore"] = query.Before,
-                }
-            ),
-            site.Value.FindZone()
+    private async Task<Result<ArticleListPage>> ListAsync(List<string> ids, DeskQuery query)
+    {
+        if (ids is [])
+            return new ArticleListPage([], null);
+        return await api.Articles.ListAsync(
+            new(ids.Count, ArticleStates.Published)
+            {
+                Ids = string.Join(',', ids),
+                Section = query.Section,
+                Author = query.Author,
+                Kind = query.Kind,
+                Language = query.Language,
+                PublishedSince = DeskQuery.Format(query.From),
+                PublishedBefore = query.Before,
+            }
         );
+    }
 }

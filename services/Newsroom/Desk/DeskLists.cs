@@ -79,14 +79,13 @@ internal sealed class DeskLists(
             return Fail(query, page.Problem);
         // Only the article knows whether it is still on the site.
         var sent = page.Value.Drafts.Where(draft => draft.State == DraftState.Published).ToList();
-        var found = await stored.FindAllAsync(sent.Select(draft => draft.ArticleId!), cancellation);
+        var found = await stored.FindAllAsync(sent.Select(draft => draft.ArticleId!));
         var rows = page.Value.Drafts.Select(draft =>
-            draft.State == DraftState.Published && found[draft.ArticleId!].Value is { } article
+            draft.State == DraftState.Published && found.Value?.GetValueOrDefault(draft.ArticleId!) is { } article
                 ? DeskRow.FromArticle(article)
                 : DeskRow.FromDraft(draft)
         );
-        var isDown = found.Values.Any(article => article.Problem?.Status >= 500);
-        return new(query, [.. rows], page.Value.Next) { Notice = isDown ? text["desk.articlesDown"] : null };
+        return new(query, [.. rows], page.Value.Next) { Notice = found.Ok ? null : text["desk.articlesDown"] };
     }
 
     private async Task<RowGroup> ListArticlesAsync(DeskQuery query, int limit, CancellationToken cancellation)

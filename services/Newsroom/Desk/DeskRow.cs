@@ -63,23 +63,5 @@ public sealed record DeskRow(
             Article = article,
         };
 
-    public static DeskRow FromArticle(ArticleOverview current)
-    {
-        var (details, article) = current;
-        var listed = new ListedArticle(
-            article.Id,
-            article.Version,
-            current.State,
-            details.Stored ?? article.Updated,
-            details.By,
-            article.Headline,
-            article.Section,
-            article.Source.Name,
-            article.Path,
-            details.Proposals,
-            details.Plans,
-            details.StoppedPlans
-        );
-        return FromArticle(listed.AddDetails(article) with { OriginalChange = details.OriginalChange });
-    }
+    public static DeskRow FromArticle(ArticleOverview current) => FromArticle(current.ToListed());
 }

@@ -21,7 +21,8 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
         )
             return new Problem(text["draft.error.filter", MaxLimit]);
         var found = new List<Draft>();
-        for (var size = filter.Limit + 1; ; size *= 2)
+        // A tenth more, so that a few blank drafts cost no second read.
+        for (var size = filter.Limit + 1 + filter.Limit / 10; ; size *= 2)
         {
             var page = await drafts.ListAsync(
                 new([.. view, Draft.ByChanged.AtMost(position.Changed)])
@@ -32,6 +33,7 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
                 },
                 cancellation
             );
+            await sections.PrepareAsync(page.Where(draft => draft.ArticleId is not null && Matches(draft, filter)));
             foreach (var draft in page)
             {
                 if (draft.Changed == position.Changed && string.CompareOrdinal(draft.Id, position.Id) <= 0)

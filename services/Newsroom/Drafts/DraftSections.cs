@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
@@ -27,6 +28,27 @@ internal sealed class DraftSections(
 
     private readonly ConcurrentDictionary<string, Task<string?>> paths = new();
 
+    /// <summary>Asks once for the sections that <see cref="FollowAsync"/> needs for some drafts.</summary>
+    public async Task PrepareAsync(IEnumerable<Draft> listed)
+    {
+        if (actor.Sections is null)
+            return;
+        var ids = listed
+            .Select(draft => draft.ArticleId)
+            .OfType<string>()
+            .Distinct()
+            .Where(id => !paths.ContainsKey(id));
+        foreach (var batch in ids.ToList().Chunk(ArticleFilter.MaxIds))
+        {
+            var page = await CreateClient().Articles.ListAsync(new(batch.Length) { Ids = string.Join(',', batch) });
+            foreach (var article in page.Value?.Articles ?? [])
+                paths.TryAdd(article.Id, Task.FromResult<string?>(SectionLimit.ToPath(article.Section)));
+            // Each single request would wait for its own time-out.
+            foreach (var id in page.Ok ? [] : batch)
+                paths.TryAdd(id, Task.FromResult<string?>(null));
+        }
+    }
+
     public async Task<Draft?> FollowAsync(Draft? draft, CancellationToken cancellation)
     {
         if (draft is { ArticleId: null, IsPage: false } && FollowReuse(draft) != draft)
@@ -53,5 +75,7 @@ internal sealed class DraftSections(
     }
 
     private async Task<string?> FindPathAsync(string id) =>
-        (await clients.Create(Actor.SiteReader).Within(Timeout).Articles.FindAsync(id)).Value?.ReadSectionPath();
+        (await CreateClient().Articles.FindAsync(id)).Value?.ReadSectionPath();
+
+    private IngestionClient CreateClient() => clients.Create(Actor.SiteReader).Within(Timeout);
 }

@@ -60,8 +60,7 @@ internal sealed class FrontOverviews(
         var places = front.Places ?? [];
         var shown = places.Where(place => place.Slot is not null).ToDictionary(place => place.Slot!.Value);
         var hidden = await stored.FindAllAsync(
-            front.Draft.Where((_, index) => !shown.ContainsKey(index)).Select(slot => slot.ArticleId).OfType<string>(),
-            context.RequestAborted
+            front.Draft.Where((_, index) => !shown.ContainsKey(index)).Select(slot => slot.ArticleId).OfType<string>()
         );
         var (rows, count) = (new List<FrontRow>(), 0);
         rows.AddRange(places.Where(place => place.Origin == FrontPlace.ArticlePin).Select(place => Show(place, -1)));
@@ -72,7 +71,7 @@ internal sealed class FrontOverviews(
                     {
                         Slot = slot.ArticleId is null ? null : slot,
                     }
-                : slot.ArticleId is { } id ? Hide(slot, index, hidden[id].Value)
+                : slot.ArticleId is { } id ? Hide(slot, index, hidden.Value?.GetValueOrDefault(id))
                 : new(FrontPlace.Automatic, index, null, text["fronts.unfilled"])
             );
         var below = places.Where(place => place is { Slot: null, Origin: FrontPlace.Automatic });
@@ -89,8 +88,8 @@ internal sealed class FrontOverviews(
             };
     }
 
-    private FrontRow Hide(FrontSlot slot, int index, ArticleOverview? current) =>
-        new(FrontPlace.Pinned, index, slot.ArticleId, current?.Article.Headline ?? text["fronts.unreadable"])
+    private FrontRow Hide(FrontSlot slot, int index, ListedArticle? current) =>
+        new(FrontPlace.Pinned, index, slot.ArticleId, current?.Headline ?? text["fronts.unreadable"])
         {
             Slot = slot,
             Hidden =
@@ -98,7 +97,7 @@ internal sealed class FrontOverviews(
                 : current?.State is ArticleStates.Embargoed or ArticleStates.Withdrawn or ArticleStates.Killed
                     ? current.State
                 : "unknown",
-            Section = current is null ? null : string.Join(" / ", current.Article.Section),
+            Section = current is null ? null : string.Join(" / ", current.Section),
         };
 
     /// <summary>Articles to place, also embargoed ones. Without words, the latest of the front's page.</summary>

@@ -17,4 +17,24 @@ public sealed record ArticleOverview(ArticleDetails Details, Article Article)
 
     /// <summary>Joins version and state. The end of an embargo changes the state without a new version.</summary>
     public static string FormatSeen(int version, string state) => $"{version}-{state}";
+
+    /// <summary>The article as a list has it.</summary>
+    public ListedArticle ToListed() =>
+        new ListedArticle(
+            Article.Id,
+            Article.Version,
+            State,
+            Details.Stored ?? Article.Updated,
+            Details.By,
+            Article.Headline,
+            Article.Section,
+            Article.Source.Name,
+            Article.Path,
+            Details.Proposals,
+            Details.Plans,
+            Details.StoppedPlans
+        )
+        {
+            OriginalChange = Details.OriginalChange,
+        }.AddDetails(Article);
 }

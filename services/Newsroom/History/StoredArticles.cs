@@ -1,9 +1,9 @@
-using System.Collections.Concurrent;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site;
 
 namespace Broadsheet.Newsroom.History;
 
@@ -11,7 +11,6 @@ namespace Broadsheet.Newsroom.History;
 internal sealed class StoredArticles(IngestionClient api, Actor actor, AuditLog audit, UiText text)
 {
     private const int IdLength = 16;
-    private const int ParallelReads = 8;
 
     public async Task<Result<ArticleOverview>> FindAsync(string id)
     {
@@ -28,22 +27,22 @@ internal sealed class StoredArticles(IngestionClient api, Actor actor, AuditLog 
         return current.Ok ? new ArticleOverview(details, current.Value.Article) : Translate(current.Problem);
     }
 
-    /// <summary>Reads several articles, a few at a time. The result has every id.</summary>
-    public async Task<IReadOnlyDictionary<string, Result<ArticleOverview>>> FindAllAsync(
-        IEnumerable<string> ids,
-        CancellationToken cancellation
-    )
+    /// <summary>The entries of some articles by their ids. Those that cannot be read are left out.</summary>
+    public async Task<Result<Dictionary<string, ListedArticle>>> FindAllAsync(IEnumerable<string> ids)
     {
-        var found = new ConcurrentDictionary<string, Result<ArticleOverview>>();
-        var options = new ParallelOptions { MaxDegreeOfParallelism = ParallelReads, CancellationToken = cancellation };
-        Problem? outage = null;
-        await Parallel.ForEachAsync(ids, options, async (id, _) =>
+        var found = new Dictionary<string, ListedArticle>();
+        foreach (var batch in ids.Where(IsId).Distinct().Chunk(ArticleFilter.MaxIds))
         {
-            // Each further read would wait for its own time-out.
-            var article = found[id] = outage ?? await FindAsync(id);
-            if (article.Problem is { Status: >= 500 } problem)
-                outage = problem;
-        });
+            var page = await api.Articles.ListAsync(new(batch.Length) { Ids = string.Join(',', batch) });
+            if (!page.Ok)
+                return Translate(page.Problem);
+            foreach (var article in page.Value.Articles)
+                found[article.Id] = article;
+            // A copy that was merged into another article is not listed under its own id.
+            foreach (var id in batch.Except(found.Keys).ToList())
+                if ((await FindAsync(id)).Value is { } whole)
+                    found[id] = whole.ToListed();
+        }
         return found;
     }
 
