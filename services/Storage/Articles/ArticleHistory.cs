@@ -8,9 +8,6 @@ internal static class ArticleHistory
 {
     private const int MaxLimit = 500;
 
-    // Whole versions that are in memory at a time.
-    private const int PageSize = 20;
-
     /// <summary>
     /// Versions after <paramref name="after"/>, the oldest first: who made each, when and why. With a limit, the
     /// header <c>Link</c> names the next page (RFC 8288).
@@ -28,26 +25,22 @@ internal static class ArticleHistory
             return TypedResults.Problem($"limit: give a number from 1 to {MaxLimit}.", statusCode: 400);
         if (await store.FindAsync(id, cancellation) is not { } current || current.Id != id)
             return NotFound(id);
-        var versions = new List<ListedVersion>();
-        while (
-            Math.Min(PageSize, limit - versions.Count ?? PageSize) is var count and > 0
-            && await store.FindVersionsAsync(current.Id, after, count, cancellation) is [.., var last] page
-        )
-        {
-            versions.AddRange(
-                page.Select(stored => new ListedVersion(
-                    stored.Article.Version,
-                    stored.StoredAt,
-                    stored.ChangedBy,
-                    stored.ChangeNote,
-                    stored.Article.Status,
-                    stored.Article.Headline
-                ))
+        var versions = await store.ListEarlierVersionsAsync(current, after, limit ?? int.MaxValue, cancellation);
+        var article = current.Article;
+        if (versions.Count == limit)
+            response.Headers.Link =
+                $"</api/articles/{id}/versions?after={versions[^1].Version}&limit={limit}>; rel=\"next\"";
+        else if (after < article.Version)
+            versions.Add(
+                new(
+                    article.Version,
+                    current.StoredAt,
+                    current.ChangedBy,
+                    current.ChangeNote,
+                    article.Status,
+                    article.Headline
+                )
             );
-            after = last.Article.Version;
-        }
-        if (after < current.Article.Version)
-            response.Headers.Link = $"</api/articles/{current.Id}/versions?after={after}&limit={limit}>; rel=\"next\"";
         return TypedResults.Ok(versions);
     }
 

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Storage.Copies;
 using Broadsheet.Storage.Media;
 
@@ -91,6 +92,14 @@ internal interface IArticleStore
     /// <summary>Every version of an article, the current one last. Empty if there is no such article.</summary>
     Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(string id, CancellationToken cancellation) =>
         FindVersionsAsync(id, 0, int.MaxValue, cancellation);
+
+    /// <summary>Lists the versions between a given one and the current one, in order. It loads none of their texts.</summary>
+    Task<List<ListedVersion>> ListEarlierVersionsAsync(
+        StoredArticle current,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>The next versions of an article after a version, in order.</summary>
     Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(

@@ -315,19 +315,37 @@ internal sealed class MongoArticleStore : IArticleStore
     {
         if (await FindAsync(id, cancellation) is not { } current || current.Article.Version <= after)
             return [];
-        // While a version is being replaced, it is in both collections. It counts once.
-        var newest = current.Article.Version;
-        var earlier = await versions
-            .Find(version =>
-                version.Stored.Article.Id == id
-                && version.Stored.Article.Version > after
-                && version.Stored.Article.Version < newest
-            )
-            .SortBy(version => version.Stored.Article.Version)
-            .Limit(limit)
-            .ToListAsync(cancellation);
+        var earlier = await FindEarlier(current, after, limit).ToListAsync(cancellation);
         return [.. earlier.Select(version => version.Stored).Append(current).Take(limit)];
     }
+
+    public Task<List<ListedVersion>> ListEarlierVersionsAsync(
+        StoredArticle current,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        FindEarlier(current, after, limit)
+            .Project(version => new ListedVersion(
+                version.Stored.Article.Version,
+                version.Stored.StoredAt,
+                version.Stored.ChangedBy,
+                version.Stored.ChangeNote,
+                version.Stored.Article.Status,
+                version.Stored.Article.Headline
+            ))
+            .ToListAsync(cancellation);
+
+    // While a version is being replaced, it is in both collections. It counts once.
+    private IFindFluent<EarlierVersion, EarlierVersion> FindEarlier(StoredArticle current, int after, int limit) =>
+        versions
+            .Find(version =>
+                version.Stored.Article.Id == current.Id
+                && version.Stored.Article.Version > after
+                && version.Stored.Article.Version < current.Article.Version
+            )
+            .SortBy(version => version.Stored.Article.Version)
+            .Limit(limit);
 
     public async Task<bool> IsEmptyAsync(CancellationToken cancellation) =>
         !await articles.Find(_ => true).Limit(1).AnyAsync(cancellation);

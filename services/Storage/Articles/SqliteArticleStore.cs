@@ -332,6 +332,33 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             ("$limit", limit)
         );
 
+    public Task<List<ListedVersion>> ListEarlierVersionsAsync(
+        StoredArticle current,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        Task.FromResult(
+            database.Read(connection =>
+                connection.Query(
+                    row => row.GetDocument<ListedVersion>(0),
+                    """
+                    SELECT json_object(
+                        'version', version, 'stored', json ->> 'storedAt', 'by', json ->> 'changedBy',
+                        'note', json ->> 'changeNote', 'status', coalesce(json ->> '$.article.status', 'Published'),
+                        'headline', json ->> '$.article.headline'
+                    )
+                    FROM versions WHERE id = $id AND version > $after AND version < $current
+                    ORDER BY version LIMIT $limit
+                    """,
+                    ("$id", current.Id),
+                    ("$after", after),
+                    ("$current", current.Article.Version),
+                    ("$limit", limit)
+                )
+            )
+        );
+
     public Task<bool> IsEmptyAsync(CancellationToken cancellation) =>
         Task.FromResult(
             database.Read(connection =>

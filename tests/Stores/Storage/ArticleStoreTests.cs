@@ -108,6 +108,31 @@ public abstract class ArticleStoreTests
     }
 
     [Fact]
+    public async Task Earlier_versions_are_listed_with_their_author_note_and_status()
+    {
+        var first = Article();
+        var second = Article(version: 2, revision: 2, headline: "“Zweite” \"3\"") with
+        {
+            ChangedBy = "Ada",
+            ChangeNote = "7",
+        };
+        second = second with { Article = second.Article with { Status = ArticleStatus.Withdrawn } };
+        var third = Article(version: 3, revision: 3);
+        await Store.SaveAsync(first, null, none);
+        await Store.SaveAsync(second, first, none);
+        await Store.SaveAsync(third, second, none);
+
+        ListedVersion[] expected =
+        [
+            new(1, first.StoredAt, null, null, ArticleStatus.Published, "Headline"),
+            new(2, second.StoredAt, "Ada", "7", ArticleStatus.Withdrawn, second.Article.Headline),
+        ];
+        Assert.Equal(expected, await Store.ListEarlierVersionsAsync(third, 0, int.MaxValue, none));
+        Assert.Equal(expected[..1], await Store.ListEarlierVersionsAsync(third, 0, 1, none));
+        Assert.Equal(expected[1..], await Store.ListEarlierVersionsAsync(third, 1, 5, none));
+    }
+
+    [Fact]
     public async Task Saving_the_same_version_again_keeps_it_announced_and_adds_no_history()
     {
         var first = Article();
