@@ -92,10 +92,9 @@ internal static class ConversionsApi
         var held = await media.ListHeldRecordingsAsync(cancellation);
         if (!held.Ok)
             return held.Problem.ToHttpResult();
-        var named = new List<HeldRecording>();
-        foreach (var recording in held.Value)
-            named.Add(recording with { FileName = (await catalog.FindAsync(recording.Id, cancellation))?.FileName });
-        return TypedResults.Ok(named);
+        var entries = await catalog.FindAllAsync(held.Value.Select(recording => recording.Id), cancellation);
+        var named = held.Value.Select(one => one with { FileName = entries.GetValueOrDefault(one.Id)?.FileName });
+        return TypedResults.Ok(named.ToList());
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ReconvertAsync(

@@ -13,6 +13,9 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
     public Task<MediaEntry?> FindAsync(string id, CancellationToken cancellation) =>
         entries.FindAsync(id, cancellation);
 
+    public Task<Dictionary<string, MediaEntry>> FindAllAsync(IEnumerable<string> ids, CancellationToken cancellation) =>
+        entries.FindAllAsync(ids, cancellation);
+
     /// <summary>
     /// Adds an entry if it is missing, and returns the stored one. A stored entry that nobody has edited takes the
     /// words that it lacks. Texts are cleaned and cut.

@@ -7,6 +7,16 @@ internal interface ILocalMediaStore : IMediaStore
     async Task<bool> IsCompleteAsync(string id, CancellationToken cancellation) =>
         await FindAsync(id, cancellation) is not null;
 
+    /// <summary>Returns those of some ids whose medium was killed.</summary>
+    async Task<List<string>> FilterKilledAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        var killed = new List<string>();
+        foreach (var id in ids)
+            if (await FindKilledAsync(id, cancellation) is not null)
+                killed.Add(id);
+        return killed;
+    }
+
     /// <summary>The names of the finished renditions of a medium.</summary>
     Task<IReadOnlyList<string>> ListRenditionsAsync(string id, CancellationToken cancellation);
 

@@ -14,6 +14,16 @@ internal interface IMediaStore
     /// <summary>The facts about a medium, or null if it is not stored.</summary>
     Task<Medium?> FindAsync(string id, CancellationToken cancellation);
 
+    /// <summary>The same for several media, by their ids. A store with a database asks it for all at once.</summary>
+    async Task<Dictionary<string, Medium>> FindAllAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        var found = new Dictionary<string, Medium>();
+        foreach (var id in ids)
+            if (await FindAsync(id, cancellation) is { } medium)
+                found[id] = medium;
+        return found;
+    }
+
     /// <summary>Stores a medium with its master. Does nothing if it is stored already or was killed.</summary>
     Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation);
 

@@ -13,6 +13,9 @@ internal interface IMediumUses
     /// </summary>
     Task<bool> IsWithdrawnAsync(string mediumId, CancellationToken cancellation);
 
+    /// <summary>Returns those of some media for which <see cref="IsWithdrawnAsync"/> holds, in a few reads.</summary>
+    Task<IReadOnlySet<string>> FilterWithdrawnAsync(IReadOnlyList<string> mediumIds, CancellationToken cancellation);
+
     /// <summary>
     /// Media that a stored version may have taken off the site. For a withdrawal these are all that the article ever
     /// had; otherwise at least those that it dropped since its last announced version.

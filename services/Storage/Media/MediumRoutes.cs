@@ -21,7 +21,7 @@ internal static class MediumRoutes
         routes.MapGet($"/articles/media/{MediaRoutes.Id}/preview", GetPreviewAsync);
     }
 
-    private static Task<MediumStatus[]> ListStatusesAsync(
+    private static async Task<List<MediumStatus>> ListStatusesAsync(
         string[] ids,
         IMediaStore store,
         PlaybackReader playbacks,
@@ -30,14 +30,15 @@ internal static class MediumRoutes
         CancellationToken cancellation
     )
     {
-        return Task.WhenAll(ids.Where(Rendition.IsMediumId).Select(ReadStatusAsync));
-
-        async Task<MediumStatus> ReadStatusAsync(string id)
+        var wanted = ids.Where(Rendition.IsMediumId).ToList();
+        var withdrawn = await articles.MediumUses.FilterWithdrawnAsync(wanted, cancellation);
+        var recordings = await playbacks.FindStatusesAsync(wanted, cancellation);
+        var pictures = await store.FindAllAsync([.. wanted.Except(recordings.Keys)], cancellation);
+        return wanted.ConvertAll(id =>
         {
-            var isWithdrawn = await MediaRoutes.IsWithdrawnAsync(id, articles, rules, cancellation);
-            return await playbacks.FindStatusAsync(id, isWithdrawn, cancellation)
-                ?? new(id, await store.FindAsync(id, cancellation) is not null, isWithdrawn);
-        }
+            var status = recordings.GetValueOrDefault(id) ?? new(id, pictures.ContainsKey(id), IsWithdrawn: false);
+            return status with { IsWithdrawn = withdrawn.Contains(id) && !rules.IsOnPublicPage(id) };
+        });
     }
 
     // One more than are listed, so that the caller can tell whether there are more.

@@ -61,6 +61,25 @@ internal sealed class MongoMediaStore(IMongoDatabase database) : ILocalMediaStor
             : null;
     }
 
+    public async Task<Dictionary<string, Medium>> FindAllAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    )
+    {
+        var filter = Builders<GridFSFileInfo>.Filter.In(file => file.Filename, ids);
+        using var files = await masters.FindAsync(filter, cancellationToken: cancellation);
+        return (await files.ToListAsync(cancellation))
+            .Where(file => file.Metadata is not null)
+            .DistinctBy(file => file.Filename)
+            .ToDictionary(file => file.Filename, file => BsonSerializer.Deserialize<Medium>(file.Metadata));
+    }
+
+    public async Task<List<string>> FilterKilledAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    {
+        var filter = Builders<KilledPicture>.Filter.In(picture => picture.Id, ids);
+        return (await killedPictures.Find(filter).ToListAsync(cancellation)).ConvertAll(picture => picture.Id);
+    }
+
     public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
     {
         if (

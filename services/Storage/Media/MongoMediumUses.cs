@@ -10,6 +10,7 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
 {
     private const string Published = nameof(ArticleStatus.Published);
     private const string Withdrawn = nameof(ArticleStatus.Withdrawn);
+    private const int ArticlesPerStep = 100;
 
     private static readonly string[] MediaFields =
     [
@@ -91,6 +92,58 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
             && await HasArticleAsync(new("_id", new BsonDocument("$in", new BsonArray(ids))), status);
     }
 
+    public async Task<IReadOnlySet<string>> FilterWithdrawnAsync(
+        IReadOnlyList<string> mediumIds,
+        CancellationToken cancellation
+    )
+    {
+        var left = await DropPublishedAsync(mediumIds, cancellation);
+        if (left.Count == 0)
+            return left;
+        var inArticles = await articles.ListUsesAsync(left, "_id", [], cancellation);
+        var inPosts = await posts.ListUsesAsync(left, "post.articleId", [], cancellation);
+        var inVersions = await versions.ListUsesAsync(left, "stored.article._id", [], cancellation);
+        var shown = inPosts is []
+            ? []
+            : await posts.ListUsesAsync(left, "post.articleId", new("post.status", Published), cancellation);
+        List<(string MediumId, string ArticleId)> uses = [.. inArticles, .. inPosts, .. inVersions];
+        var statuses = await FindStatusesAsync([.. uses.Select(use => use.ArticleId).Distinct()], cancellation);
+        var visible = shown.Concat(inArticles).Where(use => statuses.GetValueOrDefault(use.ArticleId) == Published);
+        return uses.Where(use => statuses.GetValueOrDefault(use.ArticleId) == Withdrawn)
+            .Select(use => use.MediumId)
+            .Except(visible.Select(use => use.MediumId))
+            .ToHashSet();
+    }
+
+    // In limited steps, because a stock picture may be in thousands of articles.
+    private async Task<HashSet<string>> DropPublishedAsync(
+        IEnumerable<string> mediumIds,
+        CancellationToken cancellation
+    )
+    {
+        var left = mediumIds.ToHashSet();
+        while (left.Count > 0)
+        {
+            var isPublished = new BsonDocument("article.status", Published);
+            var uses = await articles.ListUsesAsync(left, "_id", isPublished, cancellation, ArticlesPerStep);
+            left.ExceptWith(uses.Select(use => use.MediumId));
+            if (uses.DistinctBy(use => use.ArticleId).Count() < ArticlesPerStep)
+                break;
+        }
+        return left;
+    }
+
+    private async Task<Dictionary<string, string>> FindStatusesAsync(List<string> ids, CancellationToken cancellation)
+    {
+        if (ids is [])
+            return [];
+        var found = await articles
+            .Documents.Find(new BsonDocument("_id", new BsonDocument("$in", new BsonArray(ids))))
+            .Project(new BsonDocument("status", "$article.status"))
+            .ToListAsync(cancellation);
+        return found.ToDictionary(row => row["_id"].AsString, row => row["status"].AsString);
+    }
+
     public async Task<IReadOnlyList<string>> ListDroppedAsync(Article article, CancellationToken cancellation)
     {
         var own = ArticlePictures.ListMediaIds(article);
@@ -136,6 +189,47 @@ internal sealed class MongoMediumUses(IMongoDatabase database) : IMediumUses
 
         public BsonDocument WhereUsed(string mediumId) =>
             new("$or", new BsonArray(fields.Select(field => new BsonDocument(field, mediumId))));
+
+        // Pairs each of some media with the article of each document that has it.
+        public async Task<List<(string MediumId, string ArticleId)>> ListUsesAsync(
+            HashSet<string> mediumIds,
+            string articleField,
+            BsonDocument condition,
+            CancellationToken cancellation,
+            int? limit = null
+        )
+        {
+            var isWanted = new BsonDocument("$in", new BsonArray(mediumIds));
+            var filter = new BsonDocument(
+                "$or",
+                new BsonArray(fields.Select(field => new BsonDocument(field, isWanted)))
+            );
+            var projection = new BsonDocument
+            {
+                ["owner"] = "$" + articleField,
+                ["media"] = new BsonArray(fields.Select(field => "$" + field)),
+            };
+            var rows = await Documents
+                .Find(filter.Merge(condition))
+                .Project(projection)
+                .Limit(limit)
+                .ToListAsync(cancellation);
+            return
+            [
+                .. from row in rows
+                from id in Flatten(row["media"])
+                where mediumIds.Contains(id)
+                select (id, row["owner"].AsString),
+            ];
+
+            static IEnumerable<string> Flatten(BsonValue value) =>
+                value switch
+                {
+                    BsonArray list => list.SelectMany(Flatten),
+                    BsonString id => [id.Value],
+                    _ => [],
+                };
+        }
 
         public async Task<IEnumerable<string>> ListMediaAsync(BsonDocument filter, CancellationToken cancellation) =>
             (await Task.WhenAll(fields.Select(field => ListValuesAsync(field, filter, cancellation)))).SelectMany(ids =>

@@ -37,6 +37,21 @@ internal sealed partial class S3MediaStore(
     public async Task<Medium?> FindAsync(string id, CancellationToken cancellation) =>
         await local.FindAsync(id, cancellation) ?? (await FindRemoteAsync(id, cancellation))?.Medium;
 
+    public async Task<Dictionary<string, Medium>> FindAllAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    )
+    {
+        var found = await local.FindAllAsync(ids, cancellation);
+        var remote = await catalog.FindAllAsync(ids.Except(found.Keys), cancellation);
+        if (remote.Count == 0)
+            return found;
+        var killed = await local.FilterKilledAsync([.. remote.Keys], cancellation);
+        foreach (var entry in remote.Values.Where(entry => entry.IsComplete && !killed.Contains(entry.Id)))
+            found[entry.Id] = entry.Medium;
+        return found;
+    }
+
     /// <summary>Whether a picture is neither stored nor killed. It trusts the catalog, and does not ask S3.</summary>
     public async Task<bool> IsAbsentAsync(string id, CancellationToken cancellation) =>
         !await local.IsCompleteAsync(id, cancellation)

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Stores;
 
@@ -111,6 +112,21 @@ internal sealed partial class SqliteMediumUses : IMediumUses
                 ("$id", mediumId)
             )
         );
+
+    public Task<IReadOnlySet<string>> FilterWithdrawnAsync(
+        IReadOnlyList<string> mediumIds,
+        CancellationToken cancellation
+    )
+    {
+        const string Sql = """
+            SELECT value FROM json_each($ids)
+            WHERE EXISTS (SELECT 1 FROM medium_uses WHERE medium = value AND withdrawn = 1)
+            AND NOT EXISTS (SELECT 1 FROM medium_uses WHERE medium = value AND withdrawn = 0 AND dropped = 0)
+            """;
+        var ids = JsonSerializer.Serialize(mediumIds);
+        var found = database.Read(connection => connection.Query(row => row.GetString(0), Sql, ("$ids", ids)));
+        return Task.FromResult<IReadOnlySet<string>>(found.ToHashSet());
+    }
 
     public Task<IReadOnlyList<string>> ListDroppedAsync(Article article, CancellationToken cancellation) =>
         Task.FromResult<IReadOnlyList<string>>(

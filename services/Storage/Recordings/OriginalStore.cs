@@ -29,7 +29,9 @@ internal sealed class OriginalStore(
         await recordings.Originals.FindAsync(id, cancellation) ?? await recordings.Retained.FindAsync(id, cancellation);
 
     public async Task<DateTimeOffset?> FindExpiryAsync(string id, CancellationToken cancellation) =>
-        (await recordings.Retained.FindAsync(id, cancellation))?.Since + lifetime;
+        GetExpiry(await recordings.Retained.FindAsync(id, cancellation));
+
+    public DateTimeOffset? GetExpiry(StoredRecording? retained) => retained?.Since + lifetime;
 
     /// <summary>Opens a file as it was before any scrubbing, as far as the site still has that.</summary>
     public ChunkStream Open(StoredRecording file) => Open(file, readsOriginal: true);

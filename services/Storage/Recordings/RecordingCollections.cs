@@ -20,11 +20,22 @@ internal sealed record RecordingCollections(
 )
 {
     /// <summary>The public files of a recording; null if it has none at its own URL.</summary>
-    public async Task<PublishedFiles?> FindPublishedAsync(string id, CancellationToken cancellation)
+    public async Task<PublishedFiles?> FindPublishedAsync(string id, CancellationToken cancellation) =>
+        Group(id, await ListPublishedAsync(id, cancellation));
+
+    /// <summary>The same for several recordings, by their ids.</summary>
+    public async Task<Dictionary<string, PublishedFiles>> FindAllPublishedAsync(
+        IReadOnlyList<string> ids,
+        CancellationToken cancellation
+    )
     {
-        var files = await ListPublishedAsync(id, cancellation);
-        // An earlier release erases a recording without its copies.
-        return files is [var first, ..] && first.Id == id ? new(first, [.. files.Skip(1)]) : null;
+        var found = new Dictionary<string, PublishedFiles>();
+        foreach (
+            var files in (await Published.ListByPrefixAsync(ids, cancellation)).GroupBy(file => file.Id.Split('.')[0])
+        )
+            if (Group(files.Key, [.. files]) is { } published)
+                found[files.Key] = published;
+        return found;
     }
 
     /// <summary>The public files of a recording in the order of their ids. The slash follows the dot.</summary>
@@ -33,4 +44,8 @@ internal sealed record RecordingCollections(
             new(StoredRecording.ById.AtLeast(id), StoredRecording.ById.LessThan(id + "/")),
             cancellation
         );
+
+    // An earlier release erases a recording without its copies.
+    private static PublishedFiles? Group(string id, IReadOnlyList<StoredRecording> files) =>
+        files is [var first, ..] && first.Id == id ? new(first, [.. files.Skip(1)]) : null;
 }

@@ -36,6 +36,18 @@ public abstract class MediaStoreTests
     private protected virtual Task AssertNothingIsLeftAsync() => Task.CompletedTask;
 
     [Fact]
+    public async Task Several_media_are_found_at_once_without_killed_and_unknown_ones()
+    {
+        foreach (var digit in "abcd")
+            await Store.SaveAsync(Medium(digit), Bytes(10), none);
+        await Store.KillAsync(Killed(Medium('b').Id), none);
+
+        var found = await Store.FindAllAsync([.. "abce".Select(digit => Medium(digit).Id)], none);
+
+        Assert.Equal([Medium('a'), Medium('c')], found.OrderBy(entry => entry.Key).Select(entry => entry.Value));
+    }
+
+    [Fact]
     public async Task Motion_and_omissions_are_stored_with_a_medium()
     {
         Omission[] omissions = [new(OmissionKind.FurtherPictures)];

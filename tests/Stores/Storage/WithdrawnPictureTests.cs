@@ -265,6 +265,9 @@ public abstract class WithdrawnPictureTests : IAsyncLifetime
             Assert.Equal((HttpStatusCode.Gone, true), (response.StatusCode, response.Headers.CacheControl?.NoStore));
             gone += picture;
         }
+        // The library asks for many at once, and must say what readers get.
+        var withdrawn = await Store.MediumUses.FilterWithdrawnAsync([.. "12345".Select(GetMediumId)], default);
+        Assert.Equal(gone.Select(GetMediumId), withdrawn.Order(StringComparer.Ordinal));
         return gone;
     }
 

@@ -31,6 +31,56 @@ internal sealed class PlaybackReader(
         if (upload is null || upload.Facts.FindDocumentExtension() is not null)
             return null;
         var published = await store.FindAsync(id, cancellation);
+        return CreatePlayback(upload, published, await media.FindAsync(id, cancellation));
+    }
+
+    /// <summary>The states of the recordings and documents among some ids, for the library. None is withdrawn.</summary>
+    public async Task<Dictionary<string, MediumStatus>> FindStatusesAsync(
+        List<string> ids,
+        CancellationToken cancellation
+    )
+    {
+        // Read first, so that a conversion which has ended is never reported with the earlier files.
+        var conversions = await recordings.Conversions.FindAllAsync(ids, cancellation);
+        // An original leaves only after its result has come, so this order cannot miss both.
+        var waiting = await recordings.Originals.FindAllAsync(ids, cancellation);
+        var published = await recordings.FindAllPublishedAsync(ids, cancellation);
+        var storedIds = waiting.Keys.Union(published.Keys).ToList();
+        if (storedIds is [])
+            return [];
+        var retained = await recordings.Retained.FindAllAsync(storedIds, cancellation);
+        var posters = await media.FindAllAsync(storedIds, cancellation);
+        return storedIds.ToDictionary(id => id, CreateStatus);
+
+        MediumStatus CreateStatus(string id)
+        {
+            var files = published.GetValueOrDefault(id);
+            var stored = files?.First ?? waiting[id];
+            var status = new MediumStatus(id, IsStored: true, IsWithdrawn: false);
+            if (stored.Facts.FindDocumentExtension() is not null)
+                return status;
+            var conversion = conversions.GetValueOrDefault(id);
+            var hasOriginal = waiting.ContainsKey(id) || retained.ContainsKey(id);
+            return status with
+            {
+                Conversion = Describe(conversion, stored.Facts),
+                Playback = CreatePlayback(stored, files, posters.GetValueOrDefault(id)),
+                Omissions = ListOmissions(conversion?.Contents?.Omissions ?? [], stored.Facts.Omissions ?? []),
+                Source = new()
+                {
+                    Sounds = conversion?.Contents?.Sounds ?? [],
+                    Subtitles = conversion?.Contents?.Subtitles ?? [],
+                    HasOriginal = hasOriginal,
+                    OriginalExpires = originals.GetExpiry(retained.GetValueOrDefault(id)),
+                    IsConvertible = queue.HasTranscoder && (hasOriginal || !stored.IsConverted()),
+                    AtRisk = conversion?.AtRisk ?? [],
+                },
+            };
+        }
+    }
+
+    private static Playback CreatePlayback(StoredRecording upload, PublishedFiles? published, Medium? poster)
+    {
         var main = published?.Main ?? upload;
         var playback = new Playback
         {
@@ -43,7 +93,6 @@ internal sealed class PlaybackReader(
         if (main.Facts.IsPending == true)
             return playback;
         var light = published?.Light;
-        var poster = await media.FindAsync(id, cancellation);
         return playback with
         {
             IsReady = true,
@@ -52,41 +101,13 @@ internal sealed class PlaybackReader(
                 ? null
                 : new()
                 {
-                    MediaId = id,
+                    MediaId = upload.Id,
                     Width = poster.Width,
                     Height = poster.Height,
                     Colour = poster.Colour,
                 },
             LightPath = light?.GetPath(),
             LightSize = light?.Facts.Size,
-        };
-    }
-
-    /// <summary>The state of a recording or a document for the library; null if there is none.</summary>
-    public async Task<MediumStatus?> FindStatusAsync(string id, bool isWithdrawn, CancellationToken cancellation)
-    {
-        // Read first, so that a conversion which has ended is never reported with the earlier files.
-        var conversion = await recordings.Conversions.FindAsync(id, cancellation);
-        if (await store.FindAnyAsync(id, cancellation) is not { } stored)
-            return null;
-        var status = new MediumStatus(id, IsStored: true, isWithdrawn);
-        if (stored.Facts.FindDocumentExtension() is not null)
-            return status;
-        var hasOriginal = await originals.FindAsync(id, cancellation) is not null;
-        return status with
-        {
-            Conversion = Describe(conversion, stored.Facts),
-            Playback = await FindAsync(id, cancellation),
-            Omissions = ListOmissions(conversion?.Contents?.Omissions ?? [], stored.Facts.Omissions ?? []),
-            Source = new()
-            {
-                Sounds = conversion?.Contents?.Sounds ?? [],
-                Subtitles = conversion?.Contents?.Subtitles ?? [],
-                HasOriginal = hasOriginal,
-                OriginalExpires = await originals.FindExpiryAsync(id, cancellation),
-                IsConvertible = queue.HasTranscoder && (hasOriginal || !stored.IsConverted()),
-                AtRisk = conversion?.AtRisk ?? [],
-            },
         };
     }
 
