@@ -25,14 +25,7 @@ internal sealed class RenderingProbe(
 
     /// <summary>The state of the path of a key of <see cref="FormerUrl"/>.</summary>
     public Task<UrlState?> FindStateAsync(string key, CancellationToken cancellation) =>
-        AskAsync(
-            limit =>
-                rendering.FindStateAsync(
-                    PathString.FromUriComponent(FormerUrl.Split(key).Path).ToUriComponent(),
-                    limit
-                ),
-            cancellation
-        );
+        AskAsync(limit => rendering.FindStateAsync(GetPath(key), limit), cancellation);
 
     /// <summary>Whether live pages keep rules from applying, by their keys. Unknown ones are left out.</summary>
     public async Task<IReadOnlyDictionary<string, bool>> FindShadowsAsync(
@@ -41,7 +34,11 @@ internal sealed class RenderingProbe(
     )
     {
         var shadows = new Dictionary<string, bool>();
-        foreach (var batch in keys.Chunk(Concurrency))
+        var asked = keys.ToList();
+        var paths = asked.Where(key => !RedirectPattern.IsPattern(key)).Select(GetPath).Distinct().ToList();
+        var found = paths is [] ? [] : await AskAsync(limit => rendering.ListVacantAsync(paths, limit), cancellation);
+        var vacant = found?.ToHashSet() ?? [];
+        foreach (var batch in asked.Chunk(Concurrency))
         {
             var states = await Task.WhenAll(batch.Select(IsShadowedAsync));
             foreach (var (key, state) in batch.Zip(states).Where(pair => pair.Second is not null))
@@ -60,7 +57,7 @@ internal sealed class RenderingProbe(
             if (configuration.HasAudience() && new PathString(path).StartsWithSegments(AccountPaths.Root))
                 return await audience.HasPageAsync(key, cancellation);
             // The gateway looks such a query up before it serves the page at the path.
-            return FormerUrl.NamesPage(string.Join('&', parameters))
+            return FormerUrl.NamesPage(string.Join('&', parameters)) || vacant.Contains(GetPath(key))
                 ? false
                 : (await FindStateAsync(key, cancellation))?.IsLive;
         }
@@ -94,6 +91,9 @@ internal sealed class RenderingProbe(
     /// <summary>The static pages that Markdown files make.</summary>
     public Task<List<StaticPageReport>?> ListPageFilesAsync(CancellationToken cancellation) =>
         AskAsync(rendering.ListPageFilesAsync, cancellation);
+
+    private static string GetPath(string key) =>
+        PathString.FromUriComponent(FormerUrl.Split(key).Path).ToUriComponent();
 
     private async Task<T?> AskAsync<T>(Func<CancellationToken, Task<Result<T>>> ask, CancellationToken cancellation)
         where T : class

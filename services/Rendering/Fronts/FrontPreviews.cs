@@ -25,22 +25,23 @@ internal sealed class FrontPreviews(
     private const int FewestPlaces = 6;
     private const int PlacesBelowSlots = 3;
 
-    // Each section costs a query for its subsections.
+    // Beyond this, only the outermost sections are added.
     private const int MostListed = 500;
 
     public async Task<IResult> ListAsync(CancellationToken cancellation)
     {
         var (publication, listed) = (PublicationProfile.For(site.Value), new List<ListedFront>());
+        var below = SectionAddresses.GroupByParent(await model.ListSectionsAsync(cancellation));
         foreach (var edition in publication.Editions)
         {
             listed.Add(new(FrontId.ForHome(edition.Segment), edition.Home, edition.Name, edition.Language));
-            await AddSectionsAsync(edition, edition.Root, "");
+            AddSections(edition, edition.Root, "");
         }
         return TypedResults.Ok(new FrontList(listed));
 
-        async Task AddSectionsAsync(Edition edition, string parent, string prefix)
+        void AddSections(Edition edition, string parent, string prefix)
         {
-            var sections = await model.ListSubsectionsAsync(parent, PageContextBuilder.OutermostSections, cancellation);
+            var sections = below[parent].Take(PageContextBuilder.OutermostSections);
             foreach (var section in sections.OrderBy(publication.NameOf, StringComparer.InvariantCulture))
             {
                 if (section.Edition != edition.Segment || section.Names.Count == 0)
@@ -48,7 +49,7 @@ internal sealed class FrontPreviews(
                 var (id, name) = (FrontId.ForSection(section.Address), prefix + publication.NameOf(section));
                 listed.Add(new(id, FrontId.GetPath(id), name, edition.Language));
                 if (listed.Count < MostListed)
-                    await AddSectionsAsync(edition, section.Address, name + " / ");
+                    AddSections(edition, section.Address, name + " / ");
             }
         }
     }

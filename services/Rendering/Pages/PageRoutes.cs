@@ -24,6 +24,9 @@ internal static partial class PageRoutes
     /// <summary>HTTP methods that pages answer.</summary>
     public static readonly string[] Reading = [HttpMethods.Get, HttpMethods.Head];
 
+    /// <summary>The route of all paths that no other one takes.</summary>
+    public const string AnyPath = "/{**path}";
+
     private const string Id = "/articles/{id:regex(^[a-z0-9]{{16}}$)}";
     private const string Search = "/search";
 
@@ -47,7 +50,7 @@ internal static partial class PageRoutes
             articles.FollowPermanentLinkAsync(id, cancellation)
         );
         pages.MapMethods(
-            "/{**path}",
+            AnyPath,
             Reading,
             (
                 HttpRequest request,
@@ -79,6 +82,7 @@ internal static partial class PageRoutes
         routes.MapPost(ThemeReport.CheckPath, ThemeRoutes.CheckAsync).ExcludeFromDescription();
         routes.MapPost(ThemeTrial.Path, ThemeChecker.CheckSettings).ExcludeFromDescription();
         pages.MapRedirects();
+        VacantUrls.Map(routes);
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
         routes.MapPost("/render", PreviewAsync).ExcludeFromDescription();
         routes.MapFronts();
@@ -120,6 +124,13 @@ internal static partial class PageRoutes
             )
             .ExcludeFromDescription();
     }
+
+    /// <summary>Whether <see cref="AnyPath"/> passes a decoded path on to <see cref="SitePages"/>.</summary>
+    public static bool IsSitePage(SiteOptions site, string path) =>
+        FeedFormat.Parse(path) is null
+        && ArticleFormat.Parse(path) is null
+        && FindSearchEdition(site, path) is null
+        && FindFile(PublicationProfile.For(site), path) is null;
 
     /// <summary>The edition whose search page is at a path. Editions change, so they have no routes.</summary>
     public static Edition? FindSearchEdition(SiteOptions site, ReadOnlySpan<char> path)

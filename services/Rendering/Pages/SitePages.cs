@@ -102,6 +102,25 @@ internal sealed class SitePages(
         return await GetListAsync(edition, list.List, list.Page, number, cancellation);
     }
 
+    /// <summary>
+    /// The section that a decoded address names, if <see cref="GetByAddressAsync"/> can have no other page there.
+    /// </summary>
+    public string? FindOnlySection(string address)
+    {
+        var (edition, rest) = Publication.EditionIn(address.Trim('/'));
+        var mayBeOther =
+            ArticleUrls.FindArticleId(ArticleUrls.SplitPost(address).Article) is not null
+            || rest is "" or TopicsPath or AuthorsPath
+            || site.Value.Channels.Exists(one => rest == $"{ChannelOptions.Segment}/{one.Id}")
+            || IsBuiltIn(rest.TrimStart('_'))
+            || staticPages.Find(address, isAlone: true) is not null
+            || SplitNamedList(rest) is not null;
+        return mayBeOther ? null : SectionAddresses.ForPath(edition.Segment, rest);
+    }
+
+    private static bool IsBuiltIn(string name) =>
+        name is ReservedPaths.Latest or ReservedPaths.Corrections or ReservedPaths.MostRead or ReservedPaths.Saved;
+
     private async Task<PageResponse> GetChannelAsync(
         Edition edition,
         ChannelOptions channel,
@@ -121,10 +140,7 @@ internal sealed class SitePages(
     private async Task<string?> FindBuiltInAsync(Edition edition, string rest, CancellationToken cancellation)
     {
         var name = rest.StartsWith('_') ? rest[1..] : rest;
-        if (
-            name
-            is not (ReservedPaths.Latest or ReservedPaths.Corrections or ReservedPaths.MostRead or ReservedPaths.Saved)
-        )
+        if (!IsBuiltIn(name))
             return null;
         var older = ListNames.BeforeReserved(SectionAddresses.ForPath(edition.Segment, name));
         return name == rest && await model.CountArticlesAsync(older, cancellation) > 0 ? null : name;

@@ -14,8 +14,6 @@ internal sealed class TermUsageReader(
     TimeProvider time
 )
 {
-    private const int MaxSubsections = 10_000;
-
     // A slow count of all topics or authors is used for this multiple of its duration. Others are always fresh.
     private const int ReuseFactor = 20;
     private static readonly TimeSpan SlowCount = TimeSpan.FromSeconds(1);
@@ -31,38 +29,57 @@ internal sealed class TermUsageReader(
         var prefix = query.Kind == TermKind.Topic ? ListNames.TopicPrefix : ListNames.AuthorPrefix;
         if (query is { Kind: not TermKind.Section, Keys: null })
             return Results.Ok(await CountAllAsync(prefix, cancellation));
-        var usage = new List<TermUsage>();
-        foreach (var edition in editions)
-            if (query.Kind == TermKind.Section)
-                await AddSectionsAsync(usage, edition.Root, cancellation);
-            else
-                foreach (var key in query.Keys!.Distinct())
-                    if (await FindAsync(prefix, edition.Segment, key, cancellation) is { } found)
-                        usage.Add(found);
-        return Results.Ok(usage);
+        if (query.Kind == TermKind.Section)
+            return Results.Ok(await CountSectionsAsync(editions, cancellation));
+        return Results.Ok(await CountNamedAsync(editions, prefix, query.Keys!, cancellation));
     }
 
-    private async Task AddSectionsAsync(List<TermUsage> usage, string parent, CancellationToken cancellation)
-    {
-        foreach (var section in await model.ListSubsectionsAsync(parent, MaxSubsections, cancellation))
-        {
-            var count = await model.CountArticlesAsync(section.Address, cancellation);
-            usage.Add(new(SectionLimit.ToPath(section.Names), section.Edition, count, section.Names));
-            await AddSectionsAsync(usage, section.Address, cancellation);
-        }
-    }
-
-    private async Task<TermUsage?> FindAsync(
-        string prefix,
-        string edition,
-        string key,
+    private async Task<List<TermUsage>> CountSectionsAsync(
+        IEnumerable<Edition> editions,
         CancellationToken cancellation
-    ) =>
-        ListNames.ForName(prefix, edition, key) is { } list
-        && await model.ListArticlesAsync(list, 0, 1, bodies: false, cancellation) is [var newest]
-        && ListNames.GetNames(prefix, newest).FirstOrDefault(name => NameKey.Create(name) == key) is { } spelling
-            ? new(key, edition, await model.CountArticlesAsync(list, cancellation), [spelling])
-            : null;
+    )
+    {
+        var below = SectionAddresses.GroupByParent(await model.ListSectionsAsync(cancellation));
+        var sections = editions.SelectMany(edition => ListBelow(edition.Root)).ToList();
+        var counts = await model.CountArticlesAsync(sections.ConvertAll(section => section.Address), cancellation);
+        return
+        [
+            .. sections.Zip(counts, (section, count) =>
+                new TermUsage(SectionLimit.ToPath(section.Names), section.Edition, count, section.Names)
+            ),
+        ];
+
+        IEnumerable<Section> ListBelow(string parent) =>
+            below[parent].SelectMany(section => ListBelow(section.Address).Prepend(section));
+    }
+
+    // A name has the spelling of its newest article.
+    private async Task<List<TermUsage>> CountNamedAsync(
+        IEnumerable<Edition> editions,
+        string prefix,
+        IEnumerable<string> keys,
+        CancellationToken cancellation
+    )
+    {
+        var terms = (
+            from edition in editions
+            from key in keys.Distinct()
+            let list = ListNames.ForName(prefix, edition.Segment, key)
+            where list is not null
+            select (Key: key, Edition: edition.Segment, List: list)
+        ).ToList();
+        var lists = terms.ConvertAll(term => term.List);
+        var newest = await model.FindNewestAsync(lists, cancellation);
+        var counts = await model.CountArticlesAsync(lists, cancellation);
+        var usage = new List<TermUsage>();
+        foreach (var (term, article, count) in terms.Zip(newest, counts))
+        {
+            var names = article is null ? [] : ListNames.GetNames(prefix, article);
+            if (names.FirstOrDefault(name => NameKey.Create(name) == term.Key) is { } spelling)
+                usage.Add(new(term.Key, term.Edition, count, [spelling]));
+        }
+        return usage;
+    }
 
     private async Task<List<TermUsage>> CountAllAsync(string prefix, CancellationToken cancellation)
     {

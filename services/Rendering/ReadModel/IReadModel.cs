@@ -88,11 +88,27 @@ internal interface IReadModel
     /// <summary>Number of articles in a list.</summary>
     Task<int> CountArticlesAsync(string list, CancellationToken cancellation);
 
+    /// <summary>The same for several lists, in their order. A store on a server asks it for all at once.</summary>
+    async Task<IReadOnlyList<int>> CountArticlesAsync(IReadOnlyList<string> lists, CancellationToken cancellation) =>
+        await Task.WhenAll(lists.Select(list => CountArticlesAsync(list, cancellation)));
+
+    /// <summary>The newest article of each of several lists, without its body; null for an empty list.</summary>
+    async Task<IReadOnlyList<Article?>> FindNewestAsync(IReadOnlyList<string> lists, CancellationToken cancellation)
+    {
+        var pages = await Task.WhenAll(
+            lists.Select(list => ListArticlesAsync(list, 0, 1, bodies: false, cancellation))
+        );
+        return [.. pages.Select(page => page.SingleOrDefault())];
+    }
+
     /// <summary>All lists with a prefix that ends in a colon, and their numbers of articles.</summary>
     Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(string prefix, CancellationToken cancellation);
 
     /// <summary>The section, or null if no published article is in it.</summary>
     Task<Section?> FindSectionAsync(string address, CancellationToken cancellation);
+
+    /// <summary>All sections of all editions, the most recently updated first.</summary>
+    Task<IReadOnlyList<Section>> ListSectionsAsync(CancellationToken cancellation);
 
     /// <summary>
     /// Sections directly below <paramref name="address"/> (<see cref="SectionAddresses.All"/>: the outermost), at most

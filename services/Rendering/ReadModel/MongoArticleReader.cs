@@ -215,7 +215,7 @@ internal sealed class MongoArticleReader : IDisposable
         CancellationToken cancellation
     )
     {
-        var pipeline = new List<BsonDocument>();
+        var pipelines = new List<BsonDocument[]>();
         foreach (var (index, (list, take)) in queries.Index())
         {
             BsonDocument[] steps =
@@ -233,22 +233,10 @@ internal sealed class MongoArticleReader : IDisposable
                     }
                 ),
             ];
-            if (index == 0)
-                pipeline.AddRange(steps);
-            else
-                pipeline.Add(
-                    new(
-                        "$unionWith",
-                        new BsonDocument
-                        {
-                            ["coll"] = articles.CollectionNamespace.CollectionName,
-                            ["pipeline"] = new BsonArray(steps),
-                        }
-                    )
-                );
+            pipelines.Add(steps);
         }
         // A list without articles is not in the result.
-        var versions = (await AggregateAsync(pipeline, cancellation)).ToDictionary(
+        var versions = (await articles.AggregateAllAsync(pipelines, cancellation)).ToDictionary(
             row => row["_id"].AsInt32,
             row =>
                 row["ids"]
@@ -258,15 +246,6 @@ internal sealed class MongoArticleReader : IDisposable
                     .ToList()
         );
         return [.. queries.Select((_, index) => versions.GetValueOrDefault(index) ?? [])];
-    }
-
-    private async Task<List<BsonDocument>> AggregateAsync(
-        PipelineDefinition<ArticleRow, BsonDocument> steps,
-        CancellationToken cancellation
-    )
-    {
-        using var cursor = await articles.AggregateAsync(steps, cancellationToken: cancellation);
-        return await cursor.ToListAsync(cancellation);
     }
 
     /// <summary>The known articles among these ids, in their order, without their bodies.</summary>

@@ -76,6 +76,52 @@ internal sealed class MongoDayCounts(
         return stored is null ? [] : await UpdateAsync(list, stored, earlierWrites, cancellation);
     }
 
+    /// <summary>
+    /// The lengths of some lists, in two queries. Only a long list whose stored days are outdated is read by itself,
+    /// which renews them.
+    /// </summary>
+    public async Task<List<int>> SumAsync(IReadOnlyList<string> lists, CancellationToken cancellation)
+    {
+        var ids = lists.Select(list => idPrefix + list).Append(EarlierRelease);
+        var found = (await states.Find(ByIds(ids)).ToListAsync(cancellation)).ToDictionary(row => row["_id"].AsString);
+        var earlierWrites = found.GetValueOrDefault(EarlierRelease)?["count"] ?? 0;
+        var stored = lists.Select(list => found.GetValueOrDefault(idPrefix + list)).Select(KeepIfCurrent).ToList();
+        var pipelines = lists.Select((list, index) => CountRest(list, stored[index]?["until"].AsInt32 ?? 0, index));
+        var rests = (await articles.AggregateAllAsync([.. pipelines], cancellation)).ToDictionary(
+            row => row["_id"].AsInt32,
+            row => row["count"].ToInt32()
+        );
+        var lengths = new List<int>();
+        foreach (var (index, list) in lists.Index())
+        {
+            var rest = rests.GetValueOrDefault(index);
+            if (rest < DayCount.MaxWalk)
+                lengths.Add(rest + (stored[index] is { } past ? GetDays(past).Sum(day => day.Count) : 0));
+            else
+                lengths.Add((await ReadAsync(list, cancellation)).Sum(day => day.Count));
+        }
+        return lengths;
+
+        BsonDocument? KeepIfCurrent(BsonDocument? row) =>
+            row?.GetValue("earlierWrites", null) == earlierWrites && row!["marks"].AsBsonDocument.ElementCount == 0
+                ? row
+                : null;
+
+        BsonDocument[] CountRest(string list, int from, int index) =>
+            [
+                new("$match", CreateFilter(list, from, int.MaxValue)),
+                new("$limit", DayCount.MaxWalk),
+                new(
+                    "$group",
+                    new BsonDocument
+                    {
+                        ["_id"] = new BsonDocument("$literal", index),
+                        ["count"] = new BsonDocument("$sum", 1),
+                    }
+                ),
+            ];
+    }
+
     /// <summary>Like <see cref="ReadAsync"/>, but counts anew if the days do not add up to the known length.</summary>
     public async Task<IReadOnlyList<DayCount>> ReadCheckedAsync(string list, int length, CancellationToken cancellation)
     {
@@ -161,7 +207,7 @@ internal sealed class MongoDayCounts(
         var isValid = stored.GetValue("earlierWrites", null) == earlierWrites;
         var (storedUntil, marks) = (isValid ? stored["until"].AsInt32 : 0, stored["marks"].AsBsonDocument);
         var until = Math.Max(storedUntil, DayCount.GetDay(time.GetUtcNow() - Delay));
-        List<DayCount> days = isValid ? [.. MemoryMarshal.Cast<byte, DayCount>(stored["days"].AsByteArray)] : [];
+        var days = isValid ? GetDays(stored) : [];
         foreach (var (from, to) in GetRanges(marks, storedUntil))
         {
             days.RemoveAll(day => day.Day >= from && day.Day < to);
@@ -227,12 +273,7 @@ internal sealed class MongoDayCounts(
     )
     {
         var isAll = list == ListNames.All;
-        var filter = isAll ? new BsonDocument("status", "Published") : new BsonDocument("lists", list);
-        filter[timeField] = new BsonDocument
-        {
-            ["$gte"] = new BsonDateTime(DayCount.GetStart(from)),
-            ["$lt"] = new BsonDateTime(DayCount.GetStart(to)),
-        };
+        var filter = CreateFilter(list, from, to);
         var day = new BsonDocument(
             "$dateDiff",
             new BsonDocument
@@ -260,6 +301,20 @@ internal sealed class MongoDayCounts(
                 .OrderByDescending(counted => counted.Day),
         ];
     }
+
+    private BsonDocument CreateFilter(string list, int from, int to)
+    {
+        var filter = list == ListNames.All ? new BsonDocument("status", "Published") : new BsonDocument("lists", list);
+        filter[timeField] = new BsonDocument
+        {
+            ["$gte"] = new BsonDateTime(DayCount.GetStart(from)),
+            ["$lt"] = new BsonDateTime(DayCount.GetStart(to)),
+        };
+        return filter;
+    }
+
+    private static List<DayCount> GetDays(BsonDocument stored) =>
+        [.. MemoryMarshal.Cast<byte, DayCount>(stored["days"].AsByteArray)];
 
     private static BsonDocument ByIds(IEnumerable<string> ids) =>
         new("_id", new BsonDocument("$in", new BsonArray(ids)));

@@ -11,6 +11,9 @@ namespace Broadsheet.Rendering.ReadModel;
 /// </summary>
 internal sealed class MongoReadModel : IReadModel, IDisposable
 {
+    // Each list is a stage, and a pipeline may have 1,000.
+    private const int ListsPerQuery = 200;
+
     // Limits the age of cached lists if a process of an earlier release, which does not mark its changes, writes to the
     // same database.
     private static readonly TimeSpan MaxListAge = TimeSpan.FromMinutes(1);
@@ -164,6 +167,35 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
     public async Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
         (await dayCounts.ReadAsync(list, cancellation)).Sum(day => day.Count);
 
+    public async Task<IReadOnlyList<int>> CountArticlesAsync(
+        IReadOnlyList<string> lists,
+        CancellationToken cancellation
+    )
+    {
+        var counts = new List<int>();
+        foreach (var batch in lists.Chunk(ListsPerQuery))
+            counts.AddRange(await dayCounts.SumAsync(batch, cancellation));
+        return counts;
+    }
+
+    public async Task<IReadOnlyList<Article?>> FindNewestAsync(
+        IReadOnlyList<string> lists,
+        CancellationToken cancellation
+    )
+    {
+        var newest = new List<Article?>();
+        foreach (var batch in lists.Chunk(ListsPerQuery))
+        {
+            var firsts = await articles.ReadVersionsAsync([.. batch.Select(list => (list, 1))], cancellation);
+            var found = await articles.ReadSummariesAsync(
+                [.. firsts.SelectMany(rows => rows).Distinct()],
+                cancellation
+            );
+            newest.AddRange(firsts.Select(rows => found.FirstOrDefault(one => rows.Any(row => row.Id == one.Id))));
+        }
+        return newest;
+    }
+
     public Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(
         string prefix,
         CancellationToken cancellation
@@ -182,6 +214,9 @@ internal sealed class MongoReadModel : IReadModel, IDisposable
 
     public Task<Section?> FindSectionAsync(string address, CancellationToken cancellation) =>
         sections.FindAsync(address, cancellation);
+
+    public Task<IReadOnlyList<Section>> ListSectionsAsync(CancellationToken cancellation) =>
+        sections.ListAsync(cancellation);
 
     public Task<IReadOnlyList<Section>> ListSubsectionsAsync(
         string address,

@@ -86,6 +86,12 @@ internal sealed class MongoSections(IMongoCollection<SectionRow> sections, Mongo
     public async Task<Section?> FindAsync(string address, CancellationToken cancellation) =>
         (await sections.Find(new BsonDocument("_id", address)).SingleOrDefaultAsync(cancellation))?.ToSection();
 
+    /// <summary>All sections, those with the newest articles first.</summary>
+    public async Task<IReadOnlyList<Section>> ListAsync(CancellationToken cancellation) =>
+        (await sections.Find(new BsonDocument()).Sort(LatestFirst).ToListAsync(cancellation)).ConvertAll(row =>
+            row.ToSection()
+        );
+
     /// <summary>The sections directly below an address, those with the newest articles first.</summary>
     public async Task<IReadOnlyList<Section>> ListBelowAsync(string address, int take, CancellationToken cancellation)
     {

@@ -110,6 +110,19 @@ internal sealed class PictureFilter(
     public Task<int> CountArticlesAsync(string list, CancellationToken cancellation) =>
         stored.CountArticlesAsync(list, cancellation);
 
+    public Task<IReadOnlyList<int>> CountArticlesAsync(IReadOnlyList<string> lists, CancellationToken cancellation) =>
+        stored.CountArticlesAsync(lists, cancellation);
+
+    public async Task<IReadOnlyList<Article?>> FindNewestAsync(
+        IReadOnlyList<string> lists,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await stored.FindNewestAsync(lists, cancellation)).Select(newest =>
+                newest is null ? null : Apply([newest])[0]
+            ),
+        ];
+
     public Task<IReadOnlyList<(string List, int Count)>> CountListsAsync(
         string prefix,
         CancellationToken cancellation
@@ -117,6 +130,9 @@ internal sealed class PictureFilter(
 
     public Task<Section?> FindSectionAsync(string address, CancellationToken cancellation) =>
         stored.FindSectionAsync(address, cancellation);
+
+    public Task<IReadOnlyList<Section>> ListSectionsAsync(CancellationToken cancellation) =>
+        stored.ListSectionsAsync(cancellation);
 
     public Task<IReadOnlyList<Section>> ListSubsectionsAsync(
         string address,

@@ -61,6 +61,10 @@ internal static class SectionAddresses
     public static string ParentOf(string address) =>
         address.LastIndexOf('/') is var slash and >= 0 ? address[..slash] : All;
 
+    /// <summary>Groups sections by the address directly above them, and keeps their order.</summary>
+    public static ILookup<string, Section> GroupByParent(IEnumerable<Section> sections) =>
+        sections.ToLookup(section => ParentOf(section.Address));
+
     /// <summary>Percent-encodes an address for links and tags.</summary>
     public static string Encode(string address) => string.Join('/', address.Split('/').Select(Uri.EscapeDataString));
 

@@ -153,6 +153,12 @@ internal static class SqliteArticleReader
             )
             .SingleOrDefault();
 
+    public static IReadOnlyList<Section> ListSections(SqliteConnection connection) =>
+        connection.Query(
+            row => row.GetDocument<Section>(0),
+            "SELECT section FROM sections ORDER BY latest DESC, address"
+        );
+
     /// <summary>The sections directly below an address, the most recently updated first.</summary>
     public static IReadOnlyList<Section> ListSubsections(SqliteConnection connection, string address, int take) =>
         connection.Query(

@@ -145,6 +145,9 @@ internal sealed class SqliteReadModel : IReadModel, IDisposable
     public Task<Section?> FindSectionAsync(string address, CancellationToken cancellation) =>
         Task.FromResult(file.Read(connection => SqliteArticleReader.FindSection(connection, address)));
 
+    public Task<IReadOnlyList<Section>> ListSectionsAsync(CancellationToken cancellation) =>
+        Task.FromResult(file.Read(SqliteArticleReader.ListSections));
+
     public Task<IReadOnlyList<Section>> ListSubsectionsAsync(
         string address,
         int take,

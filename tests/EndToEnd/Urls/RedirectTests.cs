@@ -280,6 +280,37 @@ public abstract class RedirectTests(TestSite site)
         );
     }
 
+    [Fact]
+    public async Task Each_kind_of_page_shadows_a_rule_and_a_path_beside_it_does_not()
+    {
+        var story = new TestStory(site);
+        await story.PostAsync(new { section = $"{name} / Local", topics = new[] { name } });
+        var article = await site.WaitForPathAsync(story.Id);
+        string[] live =
+        [
+            article,
+            $"/articles/{story.Id}",
+            $"/{name}",
+            $"/{name}/local",
+            $"/{name}/feed.atom",
+            $"/topics/{name}",
+            "/authors",
+            "/most-read",
+            "/robots.txt",
+        ];
+        string[] vacant = [$"/{name}/other", $"/{name}/2019/old.html", $"/topics/{name}-old", $"/{name}.php"];
+
+        var shadowed = new List<string>();
+        foreach (var path in live.Concat(vacant))
+        {
+            var rule = await AddAsync(path, "https://old.example/");
+            if (rule["isShadowed"] != "false")
+                shadowed.Add(path);
+            await site.CallAsync(204, $"DELETE {Api}/{rule["id"]}");
+        }
+        Assert.Equal(live, shadowed);
+    }
+
     private Task<TestStory.Reply> AddAsync(string from, string to, int status = 201) =>
         site.CallAsync(status, "POST " + Api, new { from, to });
 

@@ -77,6 +77,10 @@ public abstract class LongListTests
             .ThenBy(article => article.Id, StringComparer.Ordinal)
             .ToList();
         var news = all.Where(article => article.Section[0] == "News").Select(article => article.Id).ToList();
+        // The first count may have to renew the stored days, which the second then uses.
+        string[] lists = ["news", "none", "sport"];
+        Assert.Equal([news.Count, 0, all.Count - news.Count], await Model.CountArticlesAsync(lists, default));
+        Assert.Equal([news.Count, 0, all.Count - news.Count], await Model.CountArticlesAsync(lists, default));
         Assert.Equal(news.Count, await Model.CountArticlesAsync("news", default));
         Assert.Equal(all.Count - news.Count, await Model.CountArticlesAsync("sport", default));
         var listed = new List<Article>();

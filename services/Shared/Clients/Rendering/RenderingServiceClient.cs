@@ -125,6 +125,10 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
     public Task<Result<UrlState>> FindStateAsync(string path, CancellationToken cancellation) =>
         SendAsync<UrlState>(CreateGet(path, PageHeaderNames.WithoutRedirects), cancellation);
 
+    /// <summary>Returns those of some paths that certainly have no page.</summary>
+    public Task<Result<List<string>>> ListVacantAsync(IEnumerable<string> paths, CancellationToken cancellation) =>
+        PostAsync<List<string>>(UrlState.VacantPath, paths, cancellation);
+
     /// <summary>The places to which some keys of <see cref="FormerUrl"/> lead, in their order.</summary>
     public Task<Result<List<UrlTarget>>> ListTargetsAsync(IReadOnlyList<string> keys, CancellationToken cancellation) =>
         PostAsync<List<UrlTarget>>(UrlTarget.ListPath, keys, cancellation);
