@@ -21,8 +21,12 @@ internal sealed class AccountDesk(
 {
     private static readonly Problem NotFound = new("There is no such social account.", StatusCodes.Status404NotFound);
 
-    public async Task<SocialAccountReport[]> ListAsync(CancellationToken cancellation) =>
-        await Task.WhenAll((await ReadAsync(cancellation)).Select(account => DescribeAsync(account, cancellation)));
+    public async Task<SocialAccountReport[]> ListAsync(CancellationToken cancellation)
+    {
+        var all = await ReadAsync(cancellation);
+        var troubled = await posts.ListTroubledAsync(all.Select(account => account.Id), cancellation);
+        return [.. all.Select(account => Describe(account, troubled))];
+    }
 
     /// <summary>Changes an account, or without an id connects one.</summary>
     public async Task<Result<SocialAccountReport>> SaveAsync(
@@ -111,7 +115,8 @@ internal sealed class AccountDesk(
                 known => known with { Profile = profile.Value ?? known.Profile, Error = error },
                 stopping
             );
-            if (error is null && await posts.ListTroubledAsync(account.Id, stopping) is [var post, ..])
+            var troubled = await posts.ListTroubledAsync([account.Id], stopping);
+            if (error is null && troubled[account.Id].FirstOrDefault() is { } post)
                 error = $"The post of article {post.ArticleId} needs attention. {post.Error}".Trim();
             if (error is not null)
                 first ??= $"{account.Profile.Name}: {error}";
@@ -170,6 +175,9 @@ internal sealed class AccountDesk(
     }
 
     private async Task<SocialAccountReport> DescribeAsync(SocialAccount account, CancellationToken cancellation) =>
+        Describe(account, await posts.ListTroubledAsync([account.Id], cancellation));
+
+    private SocialAccountReport Describe(SocialAccount account, ILookup<string, SocialPost> troubled) =>
         new(account.Id, account.Network, account.Profile.Name, account.Profile.Url)
         {
             Mode = account.Mode,
@@ -181,6 +189,6 @@ internal sealed class AccountDesk(
             Mirror = account.Mirror,
             HasToken = accounts.FindClient(account) is not null,
             Error = account.Error,
-            Attention = [.. (await posts.ListTroubledAsync(account.Id, cancellation)).Select(post => post.ArticleId)],
+            Attention = [.. troubled[account.Id].Select(post => post.ArticleId)],
         };
 }

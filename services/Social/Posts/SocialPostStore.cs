@@ -15,13 +15,23 @@ internal sealed class SocialPostStore(DocumentCollection<SocialPost> records, Ti
     public Task<IReadOnlyList<SocialPost>> ListShowingAsync(string pictureId, CancellationToken cancellation) =>
         records.ListAsync(new(SocialPost.ByPicture.Has(pictureId)), cancellation);
 
-    public Task<IReadOnlyList<SocialPost>> ListTroubledAsync(string accountId, CancellationToken cancellation)
+    /// <summary>The first posts of each account that need a person's attention, by the account's id.</summary>
+    public async Task<ILookup<string, SocialPost>> ListTroubledAsync(
+        IEnumerable<string> accountIds,
+        CancellationToken cancellation
+    )
     {
         var isTroubled = SocialPost.ByState.In([SocialState.Failed, SocialState.Unknown, SocialState.NeedsPerson]);
-        return records.ListAsync(
-            new(isTroubled, SocialPost.ByAccount.Is(accountId)) { Limit = MaxListed },
-            cancellation
-        );
+        var found = new List<SocialPost>();
+        // One list for all would let an account in an outage crowd out the others.
+        foreach (var id in (await records.CountByAsync(SocialPost.ByAccount, accountIds, isTroubled)).Keys)
+            found.AddRange(
+                await records.ListAsync(
+                    new(isTroubled, SocialPost.ByAccount.Is(id)) { Limit = MaxListed },
+                    cancellation
+                )
+            );
+        return found.ToLookup(post => post.AccountId);
     }
 
     public static DocumentQuery<SocialPost> SelectDue(string accountId, DateTimeOffset end) =>
