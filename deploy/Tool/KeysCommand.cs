@@ -21,7 +21,8 @@ internal static class KeysCommand
         var id = new Argument<string>("ID") { Description = "Id of the key, from broadsheet keys list" };
         var scopes = new Option<string[]>("--scope")
         {
-            Description = "Scope of the key: read, write, kill, operate or members; by default all",
+            Description =
+                "Scope of the key: read, write, kill, operate, members, subscribers or comments; by default all",
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
