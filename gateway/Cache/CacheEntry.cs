@@ -5,9 +5,15 @@ namespace Broadsheet.Gateway.Cache;
 /// </summary>
 internal sealed class CacheEntry
 {
+    /// <summary>
+    /// The reads after which full compression pays. It saves each reader about a tenth, and most pages of a busy site
+    /// change again before they have had so many.
+    /// </summary>
+    public const int PopularReads = 100;
+
     private long validAtSequence;
     private int refreshClaimed;
-    private int popularClaimed;
+    private int reads;
 
     /// <summary>
     /// Creates an entry. <paramref name="sequence"/> is from the <see cref="InvalidationLog"/>, <paramref
@@ -45,6 +51,6 @@ internal sealed class CacheEntry
     /// <summary>Returns true to the first caller only, which then refreshes the page.</summary>
     public bool TryClaimRefresh() => refreshClaimed == 0 && Interlocked.Exchange(ref refreshClaimed, 1) == 0;
 
-    /// <summary>Returns true to the first caller only, which then reports the page as popular.</summary>
-    public bool TryClaimPopular() => popularClaimed == 0 && Interlocked.Exchange(ref popularClaimed, 1) == 0;
+    /// <summary>Counts a read. Returns true for the one that makes the page popular, and counts no later ones.</summary>
+    public bool CountRead() => reads < PopularReads && Interlocked.Increment(ref reads) == PopularReads;
 }

@@ -54,7 +54,8 @@ internal class PageCache(
     public int Count => store.Count;
 
     /// <summary>
-    /// Raised when a page has been read several times since it was rendered. Handlers must return at once.
+    /// Raised when a page has had <see cref="CacheEntry.PopularReads"/> since it was rendered. Handlers must return at
+    /// once.
     /// </summary>
     public event Action<CacheEntry>? PageBecamePopular;
 
@@ -99,7 +100,7 @@ internal class PageCache(
         var validity = GetValidity(entry);
         if (validity == PageValidity.Withdrawn)
             return false;
-        if (entry.Uses == S3FifoStore.MaxUses && entry.TryClaimPopular())
+        if (entry.CountRead())
             PageBecamePopular?.Invoke(entry);
         var age = time.GetElapsedTime(entry.RequestedAt);
         if (validity == PageValidity.Valid && IsYoung(entry, age))

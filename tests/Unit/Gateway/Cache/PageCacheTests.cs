@@ -59,13 +59,32 @@ public sealed class PageCacheTests : PageCacheTestBase
         SetRenderedPage("one");
         // The cache raises this event between its lookup and its decision to render.
         Cache.PageBecamePopular += _ => WaitForOtherReader("/");
-        for (var reads = 0; reads < S3FifoStore.MaxUses; reads++)
+        for (var reads = 0; reads < CacheEntry.PopularReads; reads++)
             await ReadPageAsync("/");
         Cache.Evict(["home"], []);
         SetRenderedPage("two");
 
         Assert.Equal("two", (await ReadPageAsync("/")).Text);
         Assert.Equal(2, Rendering.Requests.Count);
+    }
+
+    [Fact]
+    public async Task A_page_that_changes_between_few_reads_never_becomes_popular()
+    {
+        SetRenderedPage("one");
+        var popular = 0;
+        Cache.PageBecamePopular += _ => popular++;
+        for (var reads = 1; reads <= 300; reads++)
+        {
+            await ReadPageAsync("/");
+            if (reads % 50 == 0)
+                Cache.Evict(["home"], []);
+        }
+        Assert.Equal(0, popular);
+
+        for (var reads = 0; reads < 300; reads++)
+            await ReadPageAsync("/");
+        Assert.Equal(1, popular);
     }
 
     [Fact]
