@@ -91,7 +91,7 @@ internal sealed class SendingBatch(
         async Task WorkAsync()
         {
             while (!isStopped && !stopping.IsCancellationRequested && queue.TryDequeue(out var next))
-                if (!await SendOneAsync(next, stopping, limit.Token))
+                if (!await SendOneAsync(next, isRetry, stopping, limit.Token))
                     return;
         }
     }
@@ -118,6 +118,7 @@ internal sealed class SendingBatch(
     // False if the connection has failed.
     private async Task<bool> SendOneAsync(
         SendingCandidate candidate,
+        bool isRetry,
         CancellationToken stopping,
         CancellationToken limit
     )
@@ -140,10 +141,8 @@ internal sealed class SendingBatch(
             Stop(null, notice: SendingNotice.Throttled);
             return true;
         }
-        if (
-            await ClaimAsync(Recipient.CreateId(sending.Id, candidate.Id), sending.ToLetters(message.ArticleIds))
-            is not { } claim
-        )
+        var id = Recipient.CreateId(sending.Id, candidate.Id);
+        if (await ClaimAsync(id, sending.ToLetters(message.ArticleIds), isRetry) is not { } claim)
             return true;
         var position = judge.Position;
         var result = await addressee!.SendAsync(message, limit);
@@ -193,14 +192,16 @@ internal sealed class SendingBatch(
 
     private bool IsDue(Recipient row) => row.State == RecipientState.Waiting && StoredTimes.IsDue(row.Time, time.Now());
 
-    private async Task<Recipient?> ClaimAsync(string id, string stories)
+    private async Task<Recipient?> ClaimAsync(string id, string stories, bool isRetry)
     {
+        var fresh = new Recipient(id, sending.Id, RecipientState.Claimed, time.Now(), stories);
+        if (!isRetry && await recipients.TryAddAsync(fresh, CancellationToken.None))
+            return fresh;
         Recipient? claim = null;
         await recipients.UpsertAsync(
             id,
             known =>
             {
-                var fresh = new Recipient(id, sending.Id, RecipientState.Claimed, time.Now(), stories);
                 claim =
                     known is null || IsDue(known)
                         ? (known ?? fresh) with

@@ -57,6 +57,34 @@ public abstract class DocumentCollectionTests
     }
 
     [Fact]
+    public async Task Only_one_of_many_adds_a_record()
+    {
+        var (notes, _) = Open(Schema);
+
+        var added = await Task.WhenAll(
+            Enumerable.Range(0, 10).Select(count => notes.TryAddAsync(new("a") { Count = count }, none))
+        );
+
+        Assert.Single(added, isAdded => isAdded);
+        Assert.Equal(Array.IndexOf(added, true), (await notes.FindAsync("a", none))!.Count);
+    }
+
+    [Fact]
+    public async Task A_change_does_not_undo_a_record_that_was_set_meanwhile()
+    {
+        var (notes, _) = Open(Schema);
+        for (var round = 0; round < 30; round++)
+        {
+            await notes.SetAsync(new("a") { Text = "old" }, none);
+            await Task.WhenAll(
+                notes.ChangeAsync("a", known => known with { Count = 1 }, none),
+                notes.SetAsync(new("a") { Text = "new" }, none)
+            );
+            Assert.Equal("new", (await notes.FindAsync("a", none))!.Text);
+        }
+    }
+
+    [Fact]
     public async Task Records_are_counted_for_each_wanted_value()
     {
         var (notes, _) = Open(Schema);

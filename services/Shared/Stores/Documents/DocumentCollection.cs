@@ -123,7 +123,19 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
     }
 
     /// <summary>Adds a record, or replaces the one with its id.</summary>
-    public Task SetAsync(T record, CancellationToken cancellation) => UpsertAsync(record.Id, _ => record, cancellation);
+    public async Task SetAsync(T record, CancellationToken cancellation)
+    {
+        await ReplaceAsync(record, cancellation);
+        Interlocked.Increment(ref writes);
+    }
+
+    /// <summary>Adds a record that is probably new. False if its id is taken; then nothing changes.</summary>
+    public async Task<bool> TryAddAsync(T record, CancellationToken cancellation)
+    {
+        var isAdded = await InsertAsync(record, cancellation);
+        Interlocked.Increment(ref writes);
+        return isAdded;
+    }
 
     /// <summary>Changes a record as it is now. Returns the new state, or null if there is no such record.</summary>
     public Task<T?> ChangeAsync(string id, Func<T, T> change, CancellationToken cancellation) =>
@@ -182,6 +194,13 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
     );
 
     private protected abstract Task<T?> WriteAsync(string id, Func<T?, T?> change, CancellationToken cancellation);
+
+    // A store on a server overrides these two, to save the round trip of the read.
+    private protected virtual Task ReplaceAsync(T record, CancellationToken cancellation) =>
+        WriteAsync(record.Id, _ => record, cancellation);
+
+    private protected virtual async Task<bool> InsertAsync(T record, CancellationToken cancellation) =>
+        ReferenceEquals(await WriteAsync(record.Id, known => known ?? record, cancellation), record);
 
     private protected abstract Task DeleteAsync(DocumentQuery<T> query, CancellationToken cancellation);
 

@@ -90,6 +90,18 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
         }
     }
 
+    // A change that has read the earlier document finds another revision, and starts again.
+    private protected override Task ReplaceAsync(T record, CancellationToken cancellation) =>
+        documents.ReplaceOneAsync(
+            new BsonDocument("_id", record.Id),
+            ToDocument(record, CreateRevision()),
+            new ReplaceOptions { IsUpsert = true },
+            cancellation
+        );
+
+    private protected override Task<bool> InsertAsync(T record, CancellationToken cancellation) =>
+        documents.TryInsertAsync(ToDocument(record, CreateRevision()), cancellation);
+
     private protected override async Task DeleteAsync(DocumentQuery<T> query, CancellationToken cancellation)
     {
         var result = await documents.DeleteManyAsync(MongoQuery.ToFilter(query), cancellation);
@@ -118,22 +130,27 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
 
     private async Task<bool> TryWriteAsync(BsonDocument? stored, T record, CancellationToken cancellation)
     {
-        var next = record.ToBsonDocument();
-        if (Journal is not null)
-            next[MongoWriteJournal.Field] = MongoWriteJournal.Unstamped;
-        if (Schema.Lists.Count > 0)
-            next[MongoQuery.Lists] = new BsonDocument(
-                Schema.Lists.Select(index => new BsonElement(index.Name, ListEntries(index, record)))
-            );
-
-        // Revisions start at random, so that a change of a removed record cannot hit a new one with the same id.
         if (stored is null)
-            return await documents.TryInsertAsync(next.Merge(new(Revision, (long)Random.Shared.Next())), cancellation);
-
-        next.Remove(Revision);
-        next.Add(Revision, stored[Revision].ToInt64() + 1);
+            return await InsertAsync(record, cancellation);
+        var next = ToDocument(record, stored[Revision].ToInt64() + 1);
         var result = await documents.ReplaceOneAsync(SelectUnchanged(stored), next, cancellationToken: cancellation);
         return result.MatchedCount == 1;
+    }
+
+    // Revisions start at random, so that a change of a removed record cannot hit a new one with the same id.
+    private static long CreateRevision() => Random.Shared.Next();
+
+    private BsonDocument ToDocument(T record, long revision)
+    {
+        var document = record.ToBsonDocument();
+        if (Journal is not null)
+            document[MongoWriteJournal.Field] = MongoWriteJournal.Unstamped;
+        if (Schema.Lists.Count > 0)
+            document[MongoQuery.Lists] = new BsonDocument(
+                Schema.Lists.Select(index => new BsonElement(index.Name, ListEntries(index, record)))
+            );
+        document.Remove(Revision);
+        return document.Add(Revision, revision);
     }
 
     private static BsonDocument SelectUnchanged(BsonDocument stored) =>
