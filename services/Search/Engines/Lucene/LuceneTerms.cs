@@ -7,8 +7,7 @@ namespace Broadsheet.Search.Engines.Lucene;
 /// <summary>The terms of a Lucene index, for one thread.</summary>
 internal sealed class LuceneTerms(IndexReader reader) : ITermDictionary
 {
-    // One per field and segment. Creating a cursor takes far longer than using it.
-    private readonly Dictionary<string, TermsEnum[]> cursors = [];
+    private readonly Dictionary<string, SegmentTermCounts[]> countsByField = [];
 
     /// <inheritdoc />
     public IReadOnlyList<string> Languages =>
@@ -20,12 +19,11 @@ internal sealed class LuceneTerms(IndexReader reader) : ITermDictionary
     /// <inheritdoc />
     public int CountArticles(string field, string term)
     {
-        if (!cursors.TryGetValue(field, out var segments))
-            cursors[field] = segments = [
-                .. reader.Leaves.Select(leaf => leaf.AtomicReader.GetTerms(field)?.GetEnumerator()).OfType<TermsEnum>(),
+        if (!countsByField.TryGetValue(field, out var segments))
+            countsByField[field] = segments = [
+                .. reader.Leaves.Select(leaf => new SegmentTermCounts(leaf.AtomicReader, field)),
             ];
-        var bytes = new BytesRef(term);
-        return segments.Sum(cursor => cursor.SeekExact(bytes) ? cursor.DocFreq : 0);
+        return segments.Sum(segment => segment.Count(term));
     }
 
     /// <inheritdoc />
