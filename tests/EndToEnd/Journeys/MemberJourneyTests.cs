@@ -1,9 +1,11 @@
+using AngleSharp.Html.Parser;
 using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Newsletters;
 using Broadsheet.Tests.EndToEnd.Paywalls;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Social;
 using MimeKit;
 using Xunit;
 
@@ -25,12 +27,18 @@ public sealed class MemberJourneyTests : IAsyncDisposable
 
     private readonly CompleteSite site = new();
     private readonly TestMember reader;
+    private readonly TestFront front;
     private TestNewsletter letter = null!;
+    private TestAccount social = null!;
     private string draftUrl = "";
     private string articleId = "";
     private string path = "";
 
-    public MemberJourneyTests() => reader = new(site, site.Relay);
+    public MemberJourneyTests()
+    {
+        reader = new(site, site.Relay);
+        front = new(site);
+    }
 
     private string ThreadUrl => "/_comments/" + articleId;
 
@@ -40,6 +48,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         await OpenSiteAsync();
         await SubscribeAsync();
         await PublishAsync();
+        await PromoteAsync();
         await SignInAndPayAsync();
         await CommentAsync();
         await CorrectAsync();
@@ -47,6 +56,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         await ReadCommentsWithoutAudienceAsync();
         await CancelAsync();
         await EraseAsync();
+        await KillAsync();
 
         // Neither the second Audience nor the restart has sent the story or its correction again.
         Assert.Equal([Headline, $"Correction: {Headline}"], ListStoryMails().Select(mail => mail.Subject));
@@ -58,6 +68,8 @@ public sealed class MemberJourneyTests : IAsyncDisposable
     {
         reader.Dispose();
         letter?.Dispose();
+        if (social is not null)
+            await social.DisposeAsync();
         await site.DisposeAsync();
     }
 
@@ -89,6 +101,7 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         Assert.True(legal.Status == 200, legal.Text);
         await MemberSite.AddOffersAsync(site);
         letter = await TestNewsletter.CreateAsync(site);
+        social = await TestAccount.StartAsync(site, "Mastodon");
     }
 
     private async Task SubscribeAsync()
@@ -116,6 +129,18 @@ public sealed class MemberJourneyTests : IAsyncDisposable
             (await site.GetTextAsync("/search?q=council")).Contains(path)
         );
         Assert.DoesNotContain(Secret, await site.GetTextAsync("/search?q=council"));
+    }
+
+    private async Task PromoteAsync()
+    {
+        await front.PublishAsync(1);
+        var block = new { source = "chosen", articleIds = new[] { articleId } };
+        await front.SendAsync("PUT /draft", new { blocks = new[] { block } });
+        await front.SendAsync("POST /launches");
+
+        await site.ExpectAsync("the story in its block", HasBlockAsync);
+        Assert.DoesNotContain(Secret, await front.GetPageAsync());
+        Assert.DoesNotContain(Secret, (await social.WaitForAsync(articleId, Headline)).Text);
     }
 
     private async Task SignInAndPayAsync()
@@ -173,6 +198,8 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         );
         AssertTeaser(await site.GetTextAsync(path));
 
+        Assert.DoesNotContain(CorrectedSecret, (await social.WaitForAsync(articleId, Note)).Text);
+        Assert.Single(social.Network.List(articleId));
         Assert.Contains("Written before a correction", await reader.Browser.GetPageAsync(ThreadUrl));
 
         await letter.Desk.SubmitAsync($"/newsroom/articles/{articleId}/send-correction");
@@ -271,6 +298,20 @@ public sealed class MemberJourneyTests : IAsyncDisposable
         await site.ExpectAsync("the end of the session", async () =>
             !(await copiedSession.GetPageAsync(path)).Contains(CorrectedSecret)
         );
+    }
+
+    private async Task KillAsync()
+    {
+        await ApiCall.SendAsync(site, $"POST /api/articles/{articleId}/kill", new { reason = "Court order" });
+
+        await social.WaitForRemovalAsync(articleId);
+        await site.ExpectAsync("a front without the story", async () => !await HasBlockAsync());
+    }
+
+    private async Task<bool> HasBlockAsync()
+    {
+        var page = await new HtmlParser().ParseDocumentAsync(await front.GetPageAsync());
+        return page.QuerySelectorAll(".block h3").Any(card => card.TextContent.Contains(Headline));
     }
 
     private IEnumerable<MimeMessage> ListStoryMails() =>
