@@ -6,12 +6,11 @@
 // Two all-in-one sites have so many accounts, of which one in fifty is signed in and reads. A page of another tier
 // shows the cost of asking Audience, which is done for each such request. PROGRAM is Broadsheet.AllInOne.dll of another
 // build, whose free pages are measured too. Exits with 1 if a member's page costs more than 1.5 times a free one.
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { install, load, median, options, table, uptime } from './servers.mjs';
 import { KEY, article, ask, launch, pathOf, post, ready } from './platform.mjs';
+import { startSink } from '../mail/sink.mjs';
 
 const defaults = { small: 10_000, large: 100_000, rounds: 5, baseline: '' };
 const { small, large, rounds, baseline } = options(import.meta.url, defaults);
@@ -19,23 +18,7 @@ const goal = 1.5;
 install('wrk');
 
 const codes = new Map();
-const relay = createServer({ noDelay: true }, socket => {
-  let data = null;
-  socket.setEncoding('latin1').on('error', () => socket.destroy());
-  socket.write('220 sink\r\n');
-  socket.on('data', chunk => {
-    if (data === null) {
-      data = chunk.startsWith('DATA') ? '' : null;
-      return socket.write(data === '' ? '354 go on\r\n' : '250 ok\r\n');
-    }
-    data += chunk;
-    if (!data.endsWith('\r\n.\r\n')) return;
-    codes.set(/^To: (\S+)/m.exec(data)[1], /^\d{6}/m.exec(data)[0]);
-    data = null;
-    socket.write('250 taken\r\n');
-  });
-}).listen(0, '127.0.0.1');
-await once(relay, 'listening');
+const relay = await startSink(data => codes.set(/^To: (\S+)/m.exec(data)[1], /^\d{6}/m.exec(data)[0]));
 
 async function send(site, path, type, body) {
   const headers = { Origin: site.site, Authorization: 'Bearer ' + KEY, 'Content-Type': 'application/' + type };
@@ -65,7 +48,7 @@ async function addMembers(site, count) {
 
 async function createCases(name, count, command) {
   const settings = {
-    'ConnectionStrings:Smtp': `smtp://127.0.0.1:${relay.address().port}?tls=off`,
+    'ConnectionStrings:Smtp': relay,
     'Mail:From': 'news@paper.example',
     'Audience:SignUpsPerHour': count,
     'Site:Tiers:0:Id': 'gold',

@@ -161,7 +161,7 @@ const vocabulary = Array.from({ length: 20_000 }, (_, at) => {
     word += 'bcdfghklmnprstvwaeiou'[rest % 21] + 'aeiou'[rest % 5];
   return word;
 });
-const randomly = seed => () => {
+export const randomly = seed => () => {
   seed = (seed + 0x6d2b79f5) | 0;
   let t = Math.imul(seed ^ (seed >>> 15), 1 | seed);
   t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t;

@@ -86,7 +86,7 @@ export function start(command, args, { core, env = {}, cwd, quiet = true } = {})
   return process_;
 }
 
-// Ids of a process and its children.
+// Ids of a process and its descendants.
 const parts = process_ => [
   process_.pid,
   ...readdirSync('/proc')
@@ -97,7 +97,8 @@ const parts = process_ => [
       } catch {
         return false;
       }
-    }),
+    })
+    .flatMap(pid => parts({ pid: Number(pid) })),
 ];
 
 // Stops processes, or all of them. Processes that have already ended are skipped.

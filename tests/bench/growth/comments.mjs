@@ -6,13 +6,13 @@
 // Two all-in-one sites have one article with 200 published and 60 waiting comments. All their other comments belong to
 // other articles and members. The cost of an operation is the median CPU time of the site and its MongoDB. An uncached
 // article is the reference. Exits with 1 if an operation costs more than 1.5 times as much at the large size.
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { folder, median, options, pause, root, stop, table, uptime } from '../edge/servers.mjs';
 import { ask, rest } from '../edge/platform.mjs';
 import { signIn } from '../newsroom/session.mjs';
 import { api, changeStores, patienceSeconds, postArticle, shutDown, startMongo, startSite } from './archive.mjs';
 import { measure } from './measure.mjs';
+import { createComment, hash, restore } from './rows.mjs';
 
 const defaults = { small: 100_000, large: 1_000_000, stores: 'sqlite,mongodb', rounds: 31 };
 const { small, large, stores, rounds } = options(import.meta.url, defaults);
@@ -23,18 +23,6 @@ const warmUpRounds = 30;
 const originals = 1_000;
 // CommentCopier puts the number of each copy in its place.
 const mark = 'ffffff';
-
-const hash = (text, length) => createHash('sha256').update(text).digest('hex').slice(0, length);
-
-function createComment(id, articleId, memberId, minutes, isHeld) {
-  const time = Date.UTC(2026, 0, 1) + minutes * 60_000;
-  const order = String((BigInt(time) + 62_135_596_800_000n) * 10_000n).padStart(19, '0') + id;
-  const created = new Date(time).toISOString();
-  const text = 'The council should have asked the people who use the harbour every day. '.repeat(3);
-  const comment = { id, articleId, memberId, name: 'A reader', text, version: 1, order, place: order, created };
-  const queue = { state: 'Held', holdReason: 'Newcomer', queueKey: order, queuedAt: created };
-  return JSON.stringify({ ...comment, changed: created, state: 'Published', ...(isHeld ? queue : {}) }) + '\n';
-}
 
 async function open(store, count) {
   const own = folder('comments');
@@ -48,8 +36,8 @@ async function open(store, count) {
   const thread = Array.from({ length: 260 }, (_, at) =>
     createComment('a' + hash(`own ${at}`, 23), article, 'a' + hash(`${at % 20}`, 23), at, at >= 200),
   );
-  for (const lines = [...others, ...thread]; lines.length > 0; )
-    await api(first, '/api/backup/audience-comments', lines.splice(0, 100).join(''), { type: 'application/x-ndjson' });
+  const all = [...others, ...thread];
+  await restore(first, 'audience-comments', all.length, at => all[at]);
   await api(first, `/api/comments/threads/${article}`, '{"mode": "Open"}', { method: 'PUT' });
   await rest(first, patienceSeconds);
   await shutDown(first.process);

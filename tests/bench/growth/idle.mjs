@@ -7,34 +7,15 @@
 // the drivers' heartbeats included. Then articles are sent with embargoes, and a reader asks for each until it is
 // there. FOLDER has the programs of another build, whose site runs at the same time on servers of its own. Exits with 1
 // if this build makes more than a third of its operations.
-import { join } from 'node:path';
-import { freePort, median, options, pause, resident, root, table, until, uptime } from '../edge/servers.mjs';
-import { article, ask, backing, launch, pathOf, post, ready } from '../edge/platform.mjs';
+import { median, options, pause, resident, table, until, uptime } from '../edge/servers.mjs';
+import { article, ask, pathOf, post } from '../edge/platform.mjs';
+import { builtPrograms, startServices } from '../edge/services.mjs';
 import { changeStores } from './archive.mjs';
 
 const { seconds, embargoes, baseline } = options(import.meta.url, { seconds: 120, embargoes: 7, baseline: '' });
-const services = ['Ingestion', 'Storage', 'Search', 'Rendering', 'Newsroom', 'Audience'];
 
 async function open(name, programs) {
-  const { rabbitmq, mongodb } = await backing('rabbitmq', 'mongodb');
-  const ports = { Gateway: await freePort() };
-  const settings = {
-    'ConnectionStrings:RabbitMQ': rabbitmq.address,
-    'ConnectionStrings:MongoDB': mongodb.address,
-    'Site:Address': `http://127.0.0.1:${ports.Gateway}`,
-    'Services:Token': 'service-token-of-the-benches-0123456789',
-  };
-  for (const service of services) {
-    ports[service] = await freePort();
-    settings[`Services:${service}`] = `http://127.0.0.1:${ports[service]}`;
-  }
-  const servers = [];
-  for (const [program, port] of Object.entries(ports)) {
-    const command = ['dotnet', join(programs, `Broadsheet.${program}.dll`)];
-    servers.push(await launch(program, settings, { port, command }));
-  }
-  for (const server of servers) await ready(server);
-  const [gateway] = servers;
+  const { gateway, servers, mongodb } = await startServices(programs);
   await pathOf(gateway, await post(gateway, article(0)));
   console.error(`${name} is ready`);
   return { name, gateway, servers, mongo: { url: mongodb.address } };
@@ -65,7 +46,7 @@ async function measure(site) {
   return { name: site.name, operations, memory, delays };
 }
 
-const sites = [await open('this build', join(root, 'deploy/AllInOne/bin/Release/net10.0'))];
+const sites = [await open('this build', builtPrograms)];
 if (baseline) sites.push(await open('baseline', baseline));
 const results = await Promise.all(sites.map(measure));
 table([

@@ -8,7 +8,6 @@
 // them as a restore would send them. The cost of an operation is the median CPU time of the site and its MongoDB.
 // PROGRAM is Broadsheet.AllInOne.dll of another build, which is measured too. Exits with 1 if an operation costs this
 // build more than twice as much at the large size.
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { folder, median, options, pause, root, stop, table, uptime } from '../edge/servers.mjs';
 import { article, ask, rest } from '../edge/platform.mjs';
@@ -16,12 +15,12 @@ import { post, signIn } from '../newsroom/session.mjs';
 import { api, patienceSeconds, postArticle, startMongo, startSite } from './archive.mjs';
 import { createPicture } from './jobs.mjs';
 import { measure } from './measure.mjs';
+import { createMember, createReader, getEmail, getName, getTime, hash, restore } from './rows.mjs';
 
 const defaults = { small: 1_000, large: 10_000, stores: 'sqlite,mongodb', rounds: 9, baseline: '' };
 const { small, large, stores, rounds, baseline } = options(import.meta.url, defaults);
 const goal = 2;
 const warmUpRounds = 3;
-const linesPerRequest = 200;
 const settings = {
   'Site:Tiers:0:Id': 'gold',
   'Site:Tiers:0:Name': 'Gold',
@@ -29,30 +28,7 @@ const settings = {
   'Site:Newsletters:0:Name': 'Daily',
 };
 
-const hash = (text, length = 32) => createHash('sha256').update(text).digest('hex').slice(0, length);
-const getName = at => article(at, { words: 1 }).headline.split(' ').slice(0, 2).join('.') + at;
-const getEmail = at => `${getName(at)}@members.example`;
-const getTime = at => new Date(Date.UTC(2025, 0, 1) + at * 60_000).toISOString();
-const getMemberId = at => hash(`member ${at}`, 16);
 const getArticleId = at => hash(`article ${at}`, 12);
-
-const createReader = at => ({
-  id: hash(getEmail(at)),
-  email: getEmail(at),
-  language: 'en',
-  newsletters: ' daily ',
-  memberId: getMemberId(at),
-  joined: getTime(at),
-  changed: getTime(at),
-});
-
-const createMember = at => ({
-  id: getMemberId(at),
-  readerId: hash(getEmail(at)),
-  grants: [{ tier: 'gold', origin: 'Api' }],
-  joined: getTime(at),
-  changed: getTime(at),
-});
 
 const createDonation = at => ({ id: `pi_${at}`, kept: { amount: 500, currency: 'EUR' }, time: getTime(at) });
 
@@ -81,14 +57,6 @@ function createEntry(at) {
     mentions: [{ articleId: getArticleId(at), text: caption }],
     mentionedIn: getArticleId(at),
   };
-}
-
-async function restore(site, part, count, create) {
-  for (let first = 0; first < count; first += linesPerRequest) {
-    const length = Math.min(linesPerRequest, count - first);
-    const lines = Array.from({ length }, (_, at) => JSON.stringify(create(first + at)) + '\n');
-    await api(site, `/api/backup/${part}`, lines.join(''), { type: 'application/x-ndjson' });
-  }
 }
 
 async function open(store, count, program) {

@@ -9,13 +9,14 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { cpu, folder, options, pause, resident, root, start, table, until, uptime } from '../edge/servers.mjs';
 import { article, launch, percentile, publish, ready } from '../edge/platform.mjs';
 import { measure as measureCpu } from '../growth/measure.mjs';
 import { post, signIn } from '../newsroom/session.mjs';
+import { importReaders } from './readers.mjs';
+import { startSink } from './sink.mjs';
 
 const { small, large, baseline } = options(import.meta.url, { small: 10_000, large: 100_000, baseline: '' });
 const connections = 4,
@@ -26,24 +27,10 @@ const dkimKey = privateKey.export({ type: 'pkcs8', format: 'der' }).toString('ba
 
 const costs = [];
 let got;
-const sink = createServer({ noDelay: true }, socket => {
-  let data = null;
-  socket.setEncoding('latin1').on('error', () => socket.destroy());
-  socket.write('220 sink\r\n');
-  socket.on('data', chunk => {
-    if (data === null) {
-      data = chunk.startsWith('DATA') ? '' : null;
-      return socket.write(data === '' ? '354 go on\r\n' : '250 ok\r\n');
-    }
-    data += chunk;
-    if (!data.endsWith('\r\n.\r\n')) return;
-    got.first ??= performance.now();
-    Object.assign(got, { count: got.count + 1, last: performance.now(), sample: data });
-    data = null;
-    socket.write('250 taken\r\n');
-  });
-}).listen(0, '127.0.0.1');
-await once(sink, 'listening');
+const relay = await startSink(data => {
+  got.first ??= performance.now();
+  Object.assign(got, { count: got.count + 1, last: performance.now(), sample: data });
+});
 const getRate = () => ((got.count - 1) * 1000) / (got.last - got.first);
 
 // The reader has a thread of its own, so that the sink's work is not in its times.
@@ -56,16 +43,6 @@ async function measureReader(url, during) {
   return percentile(times, 0.99);
 }
 
-async function importReaders(site, count, cookie) {
-  const form = new FormData();
-  form.set('newsletter', 'bench');
-  form.set('import', 'true');
-  form.set('file', new Blob([Array.from({ length: count }, (_, at) => `${at}@readers.example\n`).join('')]));
-  const isDone = async () =>
-    !(await (await post(site, '/newsroom/newsletters/readers/import', form, cookie)).text()).includes('Not reached');
-  await until('the import', isDone, patienceSeconds);
-}
-
 async function measurePage(site, request) {
   const times = [];
   const operation = { run: async () => (await request()).text() };
@@ -76,7 +53,7 @@ async function measurePage(site, request) {
 async function measure(count, other) {
   const how = { args: ['--no-samples'], command: other && ['dotnet', other] };
   const settings = {
-    'ConnectionStrings:Smtp': `smtp://127.0.0.1:${sink.address().port}?tls=off`,
+    'ConnectionStrings:Smtp': relay,
     'Mail:From': 'news@paper.example',
     'Mail:DkimKey': dkimKey,
     'Audience:Connections': connections,
@@ -117,7 +94,7 @@ async function measure(count, other) {
 
   got = { count: 0 };
   const program = join(root, 'tests/bench/mail/bin/Release/net10.0/Broadsheet.Bench.Mail.dll');
-  const loop = start('dotnet', [program, sample, sink.address().port, count, connections, dkimKey].map(String));
+  const loop = start('dotnet', [program, sample, new URL(relay).port, count, connections, dkimKey].map(String));
   const beside = await measureReader(site.site, () => once(loop, 'exit'));
   if (got.count !== count) throw new Error(`The loop sent ${got.count} of ${count} mails.`);
   site.process.kill();
