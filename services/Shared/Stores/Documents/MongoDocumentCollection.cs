@@ -94,13 +94,14 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     private protected override Task ReplaceAsync(T record, CancellationToken cancellation) =>
         documents.ReplaceOneAsync(
             new BsonDocument("_id", record.Id),
-            ToDocument(record, CreateRevision()),
+            ToDocument(record).Set(Revision, CreateRevision()),
             new ReplaceOptions { IsUpsert = true },
             cancellation
         );
 
+    // The state of the mirrors has a revision of its own, which its first write keeps.
     private protected override Task<bool> InsertAsync(T record, CancellationToken cancellation) =>
-        documents.TryInsertAsync(ToDocument(record, CreateRevision()), cancellation);
+        documents.TryInsertAsync(ToDocument(record).Merge(new(Revision, CreateRevision())), cancellation);
 
     private protected override async Task DeleteAsync(DocumentQuery<T> query, CancellationToken cancellation)
     {
@@ -132,7 +133,7 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     {
         if (stored is null)
             return await InsertAsync(record, cancellation);
-        var next = ToDocument(record, stored[Revision].ToInt64() + 1);
+        var next = ToDocument(record).Set(Revision, stored[Revision].ToInt64() + 1);
         var result = await documents.ReplaceOneAsync(SelectUnchanged(stored), next, cancellationToken: cancellation);
         return result.MatchedCount == 1;
     }
@@ -140,7 +141,7 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     // Revisions start at random, so that a change of a removed record cannot hit a new one with the same id.
     private static long CreateRevision() => Random.Shared.Next();
 
-    private BsonDocument ToDocument(T record, long revision)
+    private BsonDocument ToDocument(T record)
     {
         var document = record.ToBsonDocument();
         if (Journal is not null)
@@ -149,8 +150,7 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
             document[MongoQuery.Lists] = new BsonDocument(
                 Schema.Lists.Select(index => new BsonElement(index.Name, ListEntries(index, record)))
             );
-        document.Remove(Revision);
-        return document.Add(Revision, revision);
+        return document;
     }
 
     private static BsonDocument SelectUnchanged(BsonDocument stored) =>
