@@ -295,7 +295,7 @@ public abstract class RedirectTests(TestSite site)
             $"/{name}/feed.atom",
             $"/topics/{name}",
             "/authors",
-            "/most-read",
+            "/latest",
             "/robots.txt",
         ];
         string[] vacant = [$"/{name}/other", $"/{name}/2019/old.html", $"/topics/{name}-old", $"/{name}.php"];

@@ -272,7 +272,7 @@ public abstract class ReadModelTests : IAsyncLifetime
             Assert.Equal(ids, string.Join(' ', await ListIdsAsync(list)));
             Assert.Equal(ids.Length == 0 ? 0 : ids.Split(' ').Length, await model.CountArticlesAsync(list, None));
             var newest = await model.FindNewestAsync(["none", list], None);
-            Assert.Equal(["", ids.Split(' ')[0]], newest.Select(article => article?.Id ?? ""));
+            Assert.Equal(["", ids.Split(' ')[0]], newest.Select(article => article?.Id.TrimStart('0') ?? ""));
         }
         var section = (await model.FindSectionAsync("fa/news/politics", None))!;
         Assert.Equal(("fa", "Politics"), (section.Edition, section.Name));
