@@ -4,7 +4,7 @@ using Broadsheet.Site.Newsletters;
 namespace Broadsheet.Newsroom.Newsletters;
 
 /// <summary>Words the time at which a newsletter's digest leaves.</summary>
-internal static class DigestSchedule
+internal static class DigestScheduleText
 {
     public static string DescribeSchedule(this UiText text, NewsletterOptions newsletter) =>
         text[
