@@ -51,6 +51,6 @@ internal sealed class CacheEntry
     /// <summary>Returns true to the first caller only, which then refreshes the page.</summary>
     public bool TryClaimRefresh() => refreshClaimed == 0 && Interlocked.Exchange(ref refreshClaimed, 1) == 0;
 
-    /// <summary>Counts a read. Returns true for the one that makes the page popular, and counts no later ones.</summary>
+    /// <summary>Counts reads until the page is popular. Returns true for the read that makes it so.</summary>
     public bool CountRead() => reads < PopularReads && Interlocked.Increment(ref reads) == PopularReads;
 }

@@ -93,7 +93,7 @@ internal interface IArticleStore
     Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(string id, CancellationToken cancellation) =>
         FindVersionsAsync(id, 0, int.MaxValue, cancellation);
 
-    /// <summary>Lists the versions between a given one and the current one, in order. It loads none of their texts.</summary>
+    /// <summary>Lists the versions between a given one and the current one, in order, without their texts.</summary>
     Task<List<ListedVersion>> ListEarlierVersionsAsync(
         StoredArticle current,
         int after,

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Growth;
 
-/// <summary>Adds rows to the lists of a site. Each row refers to records of its own, which no cache can share.</summary>
+/// <summary>Adds rows to a site's lists. Each refers to records of its own, which no cache can share.</summary>
 internal sealed class ListRows(
     MemberSite site,
     TestNewsletter newsletter,

@@ -171,7 +171,8 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptance
                     row => ReadReceipt(row, row.GetString(10)),
                     """
                     SELECT own.received, own.fingerprint, whole.version, whole.stored, whole.path,
-                        whole.indexed_version, whole.indexed, whole.visible_version, whole.visible, parts.article, own.id
+                        whole.indexed_version, whole.indexed, whole.visible_version, whole.visible,
+                        parts.article, own.id
                     FROM receipts own LEFT JOIN parts ON parts.id = own.id
                         JOIN receipts whole ON whole.id = coalesce(parts.article, own.id)
                     WHERE own.id IN (SELECT value FROM json_each($ids))

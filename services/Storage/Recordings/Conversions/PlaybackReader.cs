@@ -34,7 +34,7 @@ internal sealed class PlaybackReader(
         return CreatePlayback(upload, published, await media.FindAsync(id, cancellation));
     }
 
-    /// <summary>The states of the recordings and documents among some ids, for the library. None is withdrawn.</summary>
+    /// <summary>Finds the states of the recordings and documents among some ids. None is withdrawn.</summary>
     public async Task<Dictionary<string, MediumStatus>> FindStatusesAsync(
         List<string> ids,
         CancellationToken cancellation
