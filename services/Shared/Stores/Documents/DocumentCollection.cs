@@ -195,7 +195,7 @@ public abstract class DocumentCollection<T>(DocumentSchema<T> schema)
 
     private protected abstract Task<T?> WriteAsync(string id, Func<T?, T?> change, CancellationToken cancellation);
 
-    // A store on a server overrides these two, to save the round trip of the read.
+    // MongoDB overrides both writes, because the read would cost it a round trip.
     private protected virtual Task ReplaceAsync(T record, CancellationToken cancellation) =>
         WriteAsync(record.Id, _ => record, cancellation);
 

@@ -133,7 +133,10 @@ public sealed class MongoDocumentCollection<T> : DocumentCollection<T>
     {
         if (stored is null)
             return await InsertAsync(record, cancellation);
-        var next = ToDocument(record).Set(Revision, stored[Revision].ToInt64() + 1);
+        var next = ToDocument(record);
+        // The revision comes last, as every release has stored it.
+        next.Remove(Revision);
+        next.Add(Revision, stored[Revision].ToInt64() + 1);
         var result = await documents.ReplaceOneAsync(SelectUnchanged(stored), next, cancellationToken: cancellation);
         return result.MatchedCount == 1;
     }
