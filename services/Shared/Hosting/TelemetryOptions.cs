@@ -11,7 +11,7 @@ public sealed class TelemetryOptions : IValidatableObject
 
     /// <summary>
     /// Folder with backups. The time of the newest file or folder in it becomes a metric, so that an alert can tell
-    /// when backups stop. Without it, there is none.
+    /// when backups stop. Without it, only backups that are reported to the site count.
     /// </summary>
     public string? BackupFolder
     {
