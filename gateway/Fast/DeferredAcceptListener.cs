@@ -138,6 +138,11 @@ internal sealed partial class DeferredAcceptListener : IConnectionListener
             {
                 break;
             }
+            catch (SocketException) when (stopping.IsCancellationRequested)
+            {
+                // Closing the socket has aborted an accept that was just beginning. The system has refused nothing.
+                break;
+            }
             catch (SocketException exception)
             {
                 if (!isRefused)

@@ -162,7 +162,20 @@ public sealed class DeferredAcceptListenerTests : IAsyncLifetime
         Send(begun);
         await listener.UnbindAsync();
         Assert.Equal("", await ReadResponseAsync());
-        Assert.Null(await listener.AcceptAsync());
+        Assert.Null(await listener.AcceptAsync().AsTask().WaitAsync(WaitLimit));
+    }
+
+    [Fact]
+    public async Task Stopping_just_as_the_next_accept_begins_needs_no_retry()
+    {
+        // The moment is short, so it takes many rounds to meet it.
+        for (var round = 0; round < 2_000; round++)
+        {
+            await listener.UnbindAsync();
+            Assert.Null(await listener.AcceptAsync().AsTask().WaitAsync(WaitLimit));
+            await DisposeAsync();
+            await InitializeAsync();
+        }
     }
 
     [Theory]
