@@ -44,12 +44,13 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
     /// <summary>The sign between short facts, with its spaces. In Arabic, a dot would read as a zero.</summary>
     public string Separator => $" {Catalog["separator"]} ";
 
-    public string this[string key] => Catalog[key];
+    public string this[string key] => KeepDirection(key, Catalog[key]);
 
     /// <summary>A text with one placeholder.</summary>
-    public string this[string key, object? value] => Catalog[key, value];
+    public string this[string key, object? value] => KeepDirection(key, Catalog[key, value]);
 
-    public string this[string key, params (string Name, object? Value)[] values] => Catalog[key, values];
+    public string this[string key, params (string Name, object? Value)[] values] =>
+        KeepDirection(key, Catalog[key, values]);
 
     /// <summary>The text of a key that may not exist.</summary>
     public string? Find(string key) => Catalog.Find(key);
@@ -61,7 +62,7 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
         JsonSerializer.Serialize(
             Catalog
                 .Keys.Where(key => prefixes.Any(prefix => key.StartsWith(prefix, StringComparison.Ordinal)))
-                .ToDictionary(key => key, Catalog.Export),
+                .ToDictionary(key => key, ExportText),
             Contracts.JsonDefaults.Options
         );
 
@@ -79,4 +80,17 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
     public string FormatNumber(long number) => Catalog.ConvertDigits(number.ToString("N0", Culture));
 
     public string FormatMoney(Money amount) => Catalog.ConvertDigits(amount.Format(Language));
+
+    private object ExportText(string key)
+    {
+        var exported = Catalog.Export(key);
+        return exported is string text ? KeepDirection(key, text) : exported;
+    }
+
+    // Among right-to-left text, the numbers and punctuation of an English fallback would change places (UAX #9).
+    private string KeepDirection(string key, string text)
+    {
+        var isForeign = Culture.TextInfo.IsRightToLeft && !Catalog.IsTranslated(key) && text.Any(char.IsAsciiLetter);
+        return isForeign ? $"\u2066{text}\u2069" : text;
+    }
 }
