@@ -197,5 +197,47 @@ public sealed class NewsroomLanguageTests(BrowserFixture browser) : IClassFixtur
 
         await Assertions.Expect(tab.Page.GetByText("20 texts from the file")).ToBeVisibleAsync();
         await tab.CheckAsync("language-upload");
+
+        var upload = tab.Page.Locator("form:has(h3[lang=cy])");
+        await upload.GetByText("Remove").ClickAsync();
+        await tab.CheckAsync("language-remove");
+        await upload.GetByText("Delete for good").ClickAndWaitAsync();
+        await Assertions.Expect(upload).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task English_keeps_its_direction_in_a_partial_right_to_left_translation()
+    {
+        var texts = new Dictionary<string, string> { ["newsroom.nav.translations"] = "תרגומים" };
+        await ApiCall.SendAsync(browser.Site, "PUT /api/site/languages/he", texts);
+        await browser.Site.SettleAsync();
+        await using var tab = await NewsroomPage.OpenAsync(
+            browser,
+            "administrator",
+            "/newsroom/settings/translations",
+            390,
+            language: "he"
+        );
+
+        Assert.Equal("תרגומים", await tab.Page.Locator("h1").TextContentAsync());
+        var sentence = await tab.Page.GetByText("Download it first").TextContentAsync();
+        Assert.Matches("^\u2066Removing .* copy\\.\u2069$", sentence);
+        await tab.Page.AssertFitsAsync("language-partial");
+    }
+
+    [Fact]
+    public async Task The_German_save_status_fits_a_phone_beside_a_colleague()
+    {
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom", 390, language: "de");
+        var draft = await tab.Person.PostJsonAsync("/newsroom/api/drafts", new { article = new { headline = "Ja" } });
+        var path = $"/newsroom/drafts/{draft["id"]}";
+        await using var colleague = await NewsroomPage.OpenAsync(browser, "editor", path);
+        await tab.Page.GotoAsync(path);
+        await tab.Page.Locator(".editor-people li").WaitForAsync();
+
+        var status = tab.Page.Locator(".editor-status");
+        await Assertions.Expect(status).ToHaveTextAsync("Gespeichert");
+        Assert.Equal(0, await status.EvaluateAsync<int>("status => status.scrollWidth - status.clientWidth"));
+        await tab.Page.AssertFitsAsync("language-de-colleague");
     }
 }
