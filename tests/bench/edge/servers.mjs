@@ -137,9 +137,18 @@ const ticks = stat => {
   return Number(fields[11]) + Number(fields[12]);
 };
 
+function readTicks(process_, pid) {
+  try {
+    return ticks(readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  } catch (error) {
+    // A child, such as the site's check of ffmpeg, may have ended since it was listed.
+    if (Number(pid) === process_.pid) throw error;
+    return 0;
+  }
+}
+
 // Seconds of CPU that a process and its children have used, in user and kernel mode.
-export const cpu = process_ =>
-  parts(process_).reduce((sum, pid) => sum + ticks(readFileSync(`/proc/${pid}/stat`, 'utf8')), 0) / 100;
+export const cpu = process_ => parts(process_).reduce((sum, pid) => sum + readTicks(process_, pid), 0) / 100;
 
 const statusOf = (process_, name) =>
   Number(new RegExp(`${name}:\\s+(\\d+)`).exec(readFileSync(`/proc/${process_.pid}/status`, 'utf8'))[1]) / 1024;
