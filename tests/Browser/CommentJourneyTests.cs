@@ -51,6 +51,12 @@ public sealed class CommentJourneyTests : IAsyncLifetime
         using var editor = await NewsroomClient.CreateAsync(browser.Site, name: "Edda Voss");
         await using var desk = await NewsroomPage.OpenAsync(browser, editor, "/newsroom/comments");
         await CheckAsync(desk.Page, "queue");
+        var folds = desk.Page.Locator(".moderation-item .moderation-actions summary");
+        var place = await folds.Last.BoundingBoxAsync();
+        await folds.First.ClickAsync();
+        Assert.Equivalent(place, await folds.Last.BoundingBoxAsync());
+        await CheckAsync(desk.Page, "reasons");
+        await folds.First.ClickAsync();
         await desk.Page.Keyboard.PressAsync("a");
         await desk.Page.GetByText("No comment is waiting.").WaitForAsync();
         await desk.Page.GetByRole(AriaRole.Link, new() { Name = "All", Exact = true }).ClickAndWaitAsync();
