@@ -20,6 +20,8 @@ export function runProgram(program, ...args) {
 }
 
 export class Installation {
+  #settings = new Map();
+
   /** Takes the name of a program in ./installations, or the path of another. */
   constructor(program) {
     const shipped = fileURLToPath(new URL(`installations/${program}`, import.meta.url));
@@ -28,5 +30,14 @@ export class Installation {
 
   run(...args) {
     return runProgram(this.program, ...args);
+  }
+
+  /** Changes settings and restarts the site. A null removes a setting. */
+  configure(changes) {
+    for (const [name, value] of Object.entries(changes)) {
+      if (value === null) this.#settings.delete(name);
+      else this.#settings.set(name, value);
+    }
+    return this.run('configure', ...[...this.#settings].map(pair => pair.join('=')));
   }
 }

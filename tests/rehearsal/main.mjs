@@ -3,7 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { listMoveSteps } from './addresses.mjs';
 import { Installation } from './installation.mjs';
+import { connectMail } from './mail.mjs';
 import { Mailbox } from './mailbox.mjs';
 import { listOpeningSteps, listPublicationSteps } from './publication.mjs';
 import { listRecoverySteps } from './recovery.mjs';
@@ -16,6 +18,8 @@ function readOptions() {
     options: {
       installation: { type: 'string' },
       mailpit: { type: 'string', default: 'http://localhost:8025' },
+      relay: { type: 'string', default: '127.0.0.1:1025' },
+      'other-url': { type: 'string' },
       upgrade: { type: 'string' },
       timeout: { type: 'string', default: '300' },
     },
@@ -23,6 +27,8 @@ function readOptions() {
   const [url] = positionals;
   if (positionals.length !== 1 || !/^https?:\/\//.test(url)) throw new Error("give the site's URL");
   if (!values.installation) throw new Error('give --installation');
+  if (!/^https?:\/\//.test(values['other-url'] ?? '')) throw new Error('give --other-url');
+  if (!/^[\d.]+:\d+$/.test(values.relay)) throw new Error('give --relay as an IPv4 address with a port');
   if (!(Number(values.timeout) > 0)) throw new Error('give --timeout in seconds');
   return { ...values, url, timeoutSeconds: Number(values.timeout) };
 }
@@ -37,18 +43,20 @@ async function prepareRehearsal() {
   await mailbox.checkConnection();
   const folder = mkdtempSync(join(tmpdir(), 'broadsheet-rehearsal-'));
   process.on('exit', () => rmSync(folder, { recursive: true }));
-  return { site, installation, mailbox, folder, upgradeCommand: options.upgrade };
+  const otherSite = new Site(options['other-url'], site.key, options.timeoutSeconds);
+  const relay = new URL(`smtp://${options.relay}`);
+  return { site, otherSite, installation, mailbox, relay, folder, upgradeCommand: options.upgrade };
 }
 
 /** A step has a `name`, and an `act` that runs once or a `check` that is repeated until it holds, or both. */
 function listSteps(rehearsal) {
   const steps = listOpeningSteps(rehearsal);
   if (rehearsal.upgradeCommand) steps.push(...listUpgradeSteps(rehearsal));
-  steps.push(...listPublicationSteps(rehearsal));
+  steps.push(connectMail(rehearsal), ...listPublicationSteps(rehearsal));
   const checksAgain = steps
     .filter(step => step.isLasting)
     .map(step => ({ name: `after the restore: ${step.name}`, check: step.check }));
-  return [...steps, ...listRecoverySteps(rehearsal, checksAgain)];
+  return [...steps, ...listRecoverySteps(rehearsal, checksAgain), ...listMoveSteps(rehearsal)];
 }
 
 /** Later steps build on earlier ones, so a failed `act` skips the rest. A failed `check` does not. */

@@ -17,6 +17,7 @@ export function listOpeningSteps(rehearsal) {
   const browser = new Browser(site.url);
   rehearsal.administrator = { account, browser };
   return [
+    { name: "set the site's URL", act: () => installation.configure({ Site__Address: site.url }) },
     {
       name: 'create the administrator',
       async act() {
@@ -195,8 +196,7 @@ function approveComment(rehearsal) {
   return {
     name: 'approve a comment',
     async act() {
-      const form = await member.browser.open((await openThread()).findUrl('a', 'href', /\/_account\/me\/comment/));
-      await member.browser.submit(form, { name: 'Ines Marsh', text });
+      await member.browser.submit(await openThread(), { name: 'Ines Marsh', text }, '/_account/me/comment');
       const { items } = await site.call('GET /api/comments');
       assert.equal(items.length, 1, `${items.length} comments wait instead of one`);
       (await openThread()).assertLacks(text);

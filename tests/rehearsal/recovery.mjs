@@ -1,5 +1,7 @@
 // The steps that lose the site and bring it back.
 import assert from 'node:assert/strict';
+import { listStagingSteps } from './addresses.mjs';
+import { connectRelay } from './mail.mjs';
 import { assertPlayable, makePhoneVideo } from './media.mjs';
 import { publishWithNewsletter } from './publication.mjs';
 
@@ -10,6 +12,7 @@ export function listRecoverySteps(rehearsal, checksAgain) {
   return [
     { name: 'back up', act: () => installation.run('backup') },
     { name: 'doctor finds no problem', check: checkHealth },
+    ...listStagingSteps(rehearsal),
     wipe(rehearsal),
     {
       name: 'restore',
@@ -41,13 +44,15 @@ function wipe(rehearsal) {
   };
 }
 
-// Backups have no sessions.
-function signInAgain({ administrator, member, earlierMember }) {
+// Backups have no sessions, and no key for the relay's password.
+function signInAgain(rehearsal) {
+  const { administrator, member, earlierMember } = rehearsal;
   const { browser, account } = administrator;
   return {
-    name: 'sign in again',
+    name: "sign in again, and enter the relay's password",
     async act() {
       await browser.submit(await browser.open('/newsroom/sign-in'), account);
+      await connectRelay(rehearsal);
       await member.signIn();
       await earlierMember?.signIn();
     },

@@ -11,12 +11,14 @@ const note = 'We had named the wrong dyke.';
 
 /** The steps add the `earlierMember` to the rehearsal. */
 export function listUpgradeSteps(rehearsal) {
-  const { site, installation, mailbox, folder, administrator, upgradeCommand } = rehearsal;
+  const { site, installation, mailbox, relay, folder, administrator, upgradeCommand } = rehearsal;
   const reader = new Reader(rehearsal, 'veteran');
   rehearsal.earlierMember = reader;
   const stories = {};
 
   async function fill() {
+    // The last release has no form for the relay.
+    await installation.configure({ ConnectionStrings__Smtp: `${relay.href}?tls=off` });
     await reader.subscribe(newsletter);
     await admit(site, reader);
     const picture = await site.call('POST /api/media?name=dyke.jpg', await makePicture(folder, 'testsrc'));
@@ -41,23 +43,13 @@ export function listUpgradeSteps(rehearsal) {
     (await site.visitor.open(stories.killed.url)).assertStatus(410);
     (await administrator.browser.open('/newsroom/people')).assertHas(administrator.account.email);
     await mailbox.getOnlyMessage(reader.email, headline);
-  }
-
-  // The last release has no API for subscribers.
-  async function checkAfterUpgrade() {
-    await checkContent();
+    await assertPlayable(rehearsal, await site.visitor.open(stories.video.url), '1280x720');
     assert.ok((await listSubscribers(site)).includes(reader.email), 'the list lacks the reader');
   }
 
   return [
     { name: 'fill the last release', act: fill, check: checkContent },
     { name: 'back up the last release', act: () => installation.run('backup') },
-    { name: 'upgrade', isLasting: true, act: () => runProgram('sh', '-c', upgradeCommand), check: checkAfterUpgrade },
-    {
-      name: 'prepare the earlier video',
-      isLasting: true,
-      act: () => installation.run('broadsheet', 'media', 'prepare'),
-      check: async () => assertPlayable(rehearsal, await site.visitor.open(stories.video.url), '1280x720'),
-    },
+    { name: 'upgrade', isLasting: true, act: () => runProgram('sh', '-c', upgradeCommand), check: checkContent },
   ];
 }
