@@ -5,6 +5,7 @@ import { Browser } from './browser.mjs';
 import { connectRelay } from './mail.mjs';
 import { assertPlayable } from './media.mjs';
 import { listSubscribers, publishWithNewsletter } from './publication.mjs';
+import { findLink } from './reader.mjs';
 
 // Audience looks for new sendings more often than this.
 const silenceMilliseconds = 30_000;
@@ -64,7 +65,7 @@ export function listMoveSteps(rehearsal) {
 
   async function listFeedIds(feedSite) {
     const feed = await feedSite.visitor.open('/feed.xml');
-    return feed.assertHas('Seals in brief').html.match(/<guid.*?<\/guid>/g);
+    return feed.assertHas('Seals in brief').html.match(/[^>]+(?=<\/guid>)/g);
   }
 
   return [
@@ -99,10 +100,14 @@ export function listMoveSteps(rehearsal) {
     },
     {
       name: 'unsubscribe by a mail from the former domain',
-      act: async () => subscriber.unsubscribe(await mailbox.getOnlyMessage(subscriber.email, 'The Bell is back')),
+      async act() {
+        const message = await mailbox.getOnlyMessage(subscriber.email, 'The Bell is back');
+        const redirect = await site.visitor.send(findLink(message, '/_account/unsubscribe'));
+        await moved.visitor.submit(await moved.visitor.open(redirect.headers.get('location')));
+      },
       check: async () => assert.ok(!(await listSubscribers(moved)).includes(subscriber.email), 'still on the list'),
     },
     { name: 'back up the moved site', act: () => installation.run('backup') },
-    { name: 'doctor finds no problem on the moved site', check: () => installation.run('broadsheet', 'doctor') },
+    { name: 'doctor finds no problem on the moved site', check: () => installation.checkHealth() },
   ];
 }

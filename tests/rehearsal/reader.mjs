@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Browser } from './browser.mjs';
 
-function findLink(message, path) {
+export function findLink(message, path) {
   const link = message.Text.match(/https?:\/\/[^\s<>]+/g)?.find(url => url.includes(path));
   assert.ok(link, `the mail "${message.Subject}" has no link to ${path}`);
   return link;

@@ -8,7 +8,7 @@ import { publishWithNewsletter } from './publication.mjs';
 /** `checksAgain` are the steps that check the publication on the restored site. */
 export function listRecoverySteps(rehearsal, checksAgain) {
   const { site, installation } = rehearsal;
-  const checkHealth = () => installation.run('broadsheet', 'doctor');
+  const checkHealth = () => installation.checkHealth();
   return [
     { name: 'back up', act: () => installation.run('backup') },
     { name: 'doctor finds no problem', check: checkHealth },
