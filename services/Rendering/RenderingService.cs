@@ -63,6 +63,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
         builder.Services.AddSingleton<PageEvictor>();
+        builder.Services.AddJob<FormerAddressEviction>();
         builder.Services.AddJob<SubsectionMenus>(SubsectionMenus.Schedule, (menus, stopping) =>
             menus.RefreshAsync(stopping)
         );
