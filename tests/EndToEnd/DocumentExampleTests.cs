@@ -47,7 +47,7 @@ public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFi
 
     [Theory]
     [InlineData("README.md", 3)]
-    [InlineData("docs/api/examples.md", 15)]
+    [InlineData("docs/api/examples.md", 10)]
     [InlineData("docs/api/media.md", 5)]
     [InlineData("docs/api/drafts.md", 3)]
     [InlineData("docs/api/comments.md", 2)]
