@@ -168,7 +168,8 @@ internal sealed class SiteExporter(
         string? after = null;
         do
         {
-            var page = await library.ListAsync(new("", null, null, after, LibraryPageSize), null, cancellation);
+            var query = new MediaQuery("", null, null, after, LibraryPageSize);
+            var page = (await library.ListAsync(query, null, cancellation)).GetOrThrow();
             var unused = page.Items.Select(file => file.Id).Where(id => !media.IsKnown(id)).ToList();
             // The library itself takes every file for online while Storage is down.
             var statuses = (await files.ListStatusesAsync(unused, cancellation)).GetOrThrow();

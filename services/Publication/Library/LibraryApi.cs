@@ -72,16 +72,16 @@ internal static class LibraryApi
     )
     {
         var query = MediaQuery.Parse(request.Query);
-        return query.Ok
-            ? Results.Ok(await library.ListAsync(query.Value, RequestActor.GetSections(request), cancellation))
-            : query.Problem.ToHttpResult();
+        if (!query.Ok)
+            return query.Problem.ToHttpResult();
+        var page = await library.ListAsync(query.Value, RequestActor.GetSections(request), cancellation);
+        return page.Ok ? Results.Ok(page.Value) : page.Problem.ToHttpResult();
     }
 
     private static async Task<IResult> PatchAsync(
         string id,
         HttpRequest request,
         MediaLibrary library,
-        MediaCatalog catalog,
         SiteRecordStore store,
         IOptions<SiteOptions> site
     )
@@ -101,12 +101,7 @@ internal static class LibraryApi
 
         // The entry's version guards both writes. A client that goes away must not leave only the first.
         var sections = RequestActor.GetSections(request);
-        var edited = await catalog.EditAsync(
-            id,
-            version,
-            entry => patch.ApplyTo(entry.HideWordsFrom(sections)),
-            CancellationToken.None
-        );
+        var edited = await library.EditAsync(id, version, patch, sections, CancellationToken.None);
         if (!edited.Ok)
             return edited.Problem.ToHttpResult();
         if (patch.ChangesRule())

@@ -8,7 +8,6 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
 {
     // A logo may come with articles of every section.
     private const int MostSections = 50;
-    private const int MostMentions = 10;
 
     public Task<MediaEntry?> FindAsync(string id, CancellationToken cancellation) =>
         entries.FindAsync(id, cancellation);
@@ -122,7 +121,7 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
         if (offered.Mentions is [var mention] && !known.Mentions.Contains(mention))
         {
             var others = known.Mentions.Where(one => one.ArticleId != mention.ArticleId).ToList();
-            if (others.Count < MostMentions)
+            if (others.Count < MediaEntry.MaxMentions)
                 next = next with { Mentions = [.. others, mention] };
         }
         return ReferenceEquals(next, known) ? known : next.Index();

@@ -24,6 +24,9 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
     /// <summary>Most characters of a file name and a credit.</summary>
     public const int MaxName = 300;
 
+    /// <summary>Most articles in <see cref="Mentions"/>.</summary>
+    public const int MaxMentions = 10;
+
     private const int MaxMention = 600;
 
     public static readonly ListIndex<MediaEntry> ByMention = new("mention", entry =>

@@ -35,7 +35,11 @@ internal sealed class MediaLibrary(
         SiteRecordKinds.Settings,
     ];
 
-    public async Task<MediaListPage> ListAsync(MediaQuery query, string? sections, CancellationToken cancellation)
+    public async Task<Result<MediaListPage>> ListAsync(
+        MediaQuery query,
+        string? sections,
+        CancellationToken cancellation
+    )
     {
         var newest = new DocumentQuery<MediaEntry>([.. ListConditions(query)])
         {
@@ -51,7 +55,11 @@ internal sealed class MediaLibrary(
         while (found.Count <= query.Limit)
         {
             var page = await entries.ListAsync(search.And(MediaEntry.ByPosition.LessThan(after)), cancellation);
-            var visible = page.Where(entry => entry.IsVisibleTo(sections))
+            var present = await ArticleSections.FindAsync(storage, page, sections, cancellation);
+            if (!present.Ok)
+                return present.Problem;
+            var visible = page.Select(present.Value.ApplyTo)
+                .Where(entry => entry.IsVisibleTo(sections))
                 .Select(entry => entry.LimitTo(sections))
                 // The store has also searched the words of other sections.
                 .Where(entry => words.All(word => entry.SearchText.Contains(word, StringComparison.Ordinal)))
@@ -64,7 +72,7 @@ internal sealed class MediaLibrary(
                 break;
             after = page[^1].Position;
         }
-        return new(
+        return new MediaListPage(
             [.. found.Take(query.Limit).Select(one => one.Item2)],
             found.Count > query.Limit ? found[query.Limit - 1].Item1 : null
         );
@@ -73,12 +81,40 @@ internal sealed class MediaLibrary(
     /// <summary>Finds a file. Status 404: there is none, or it is beyond the sections.</summary>
     public async Task<Result<MediaItem>> FindAsync(string id, string? sections, CancellationToken cancellation)
     {
-        if (await catalog.FindAsync(id, cancellation) is not { } entry || !entry.IsVisibleTo(sections))
+        if (await catalog.FindAsync(id, cancellation) is not { } stored)
+            return MediaCatalog.DescribeMissing(id);
+        var present = await ArticleSections.FindAsync(storage, [stored], sections, cancellation);
+        if (!present.Ok)
+            return present.Problem;
+        var entry = present.Value.ApplyTo(stored);
+        if (!entry.IsVisibleTo(sections))
             return MediaCatalog.DescribeMissing(id);
         var rule = (await store.FindAsync(SiteRecordKinds.Picture, id, cancellation))?.Read<PictureRule>();
         return Describe(entry.LimitTo(sections), rule, await FindStatusesAsync([entry], cancellation)) is { } item
             ? item
             : MediaCatalog.DescribeMissing(id);
+    }
+
+    /// <summary>Changes an entry. It loses the words of an article beyond the sections.</summary>
+    public async Task<Result<MediaEntry>> EditAsync(
+        string id,
+        int version,
+        MediaPatch patch,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        if (await catalog.FindAsync(id, cancellation) is not { } stored)
+            return MediaCatalog.DescribeMissing(id);
+        var present = await ArticleSections.FindAsync(storage, [stored], sections, cancellation);
+        if (!present.Ok)
+            return present.Problem;
+        return await catalog.EditAsync(
+            id,
+            version,
+            entry => patch.ApplyTo(present.Value.ApplyTo(entry).HideWordsFrom(sections)),
+            cancellation
+        );
     }
 
     public async Task<Result<MediaUseReport>> ListUsesAsync(string id, string? sections, CancellationToken cancellation)
