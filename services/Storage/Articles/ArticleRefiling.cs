@@ -11,13 +11,20 @@ internal static class ArticleRefiling
 {
     /// <summary>
     /// The article with today's names as a new version with the same dates; the same object if it has them. An article
-    /// that is off the site gets them with its next change, because a new version would repeat its withdrawal.
+    /// that is off the site keeps its version, because a new one would repeat its withdrawal.
     /// </summary>
     public static StoredArticle Apply(StoredArticle current, SiteOptions site, DateTimeOffset now)
     {
         var renamed = ArticleRewrite.Apply(current, site.GetTaxonomy().Refile);
-        if (current.Article.Status != ArticleStatus.Published || ReferenceEquals(renamed.Article, current.Article))
+        if (current.Article.IsErased() || ReferenceEquals(renamed.Article, current.Article))
             return current;
+        if (current.Article.Status != ArticleStatus.Published)
+            return renamed with
+            {
+                Article = ArticleVersioning.UpdateAddress(renamed.Article, current.Article, site),
+                Revision = current.Revision + 1,
+            };
+
         var wanted = renamed.Change(renamed.Article, null, "A section, topic or author was renamed or merged");
         var next = ArticleVersioning.Complete(current, wanted, site, now);
         var isQuiet = current.Announced || current.RefiledVersion == current.Article.Version;

@@ -171,8 +171,8 @@ internal static class ArticleVersioning
             ? shown
             : null;
 
-    // The URL moves only with its parts: new slug rules or a new edition must not move the whole archive.
-    private static Article UpdateAddress(Article next, Article? current, SiteOptions site)
+    /// <summary>The URL moves only with its parts: new slug rules or a new edition must not move the archive.</summary>
+    public static Article UpdateAddress(Article next, Article? current, SiteOptions site)
     {
         return
             current is null

@@ -232,6 +232,66 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
     }
 
     [Fact]
+    public async Task A_picture_and_its_words_follow_their_article_through_a_move_and_a_rename()
+    {
+        await using var server = await LocalWebServer.StartAsync(async context =>
+            await context.Response.Body.WriteAsync(TestPicture.CreateFile(story.Marker))
+        );
+        var picture = new { address = $"http://127.0.0.1:{server.Port}/court.jpg", caption = story.Marker };
+        await story.PostAsync(new { section = "Arts", pictures = new[] { picture } });
+        var file = "/api/media/" + (await story.ReadAsync())["article.pictures.0.mediaId"];
+        var arts = await CreateKeyForAsync("Arts");
+        Assert.Equal(story.Marker, (await SendAsync(site, "GET " + file, null, arts))["caption"]);
+
+        await story.SendAsync("PATCH", new { section = "Law" });
+        Assert.Equal(404, (await SendAsync(site, "GET " + file, null, arts)).Status);
+        Assert.Null((await SendAsync(site, "GET /api/media?q=" + story.Marker, null, arts))["items.0.id"]);
+
+        await RenameAsync("law", "Justice");
+        await site.SettleAsync();
+        var justice = await CreateKeyForAsync("Justice");
+        var found = await SendAsync(site, "GET /api/media?q=" + story.Marker, null, justice);
+        Assert.Equal(story.Marker, found["items.0.caption"]);
+        Assert.Equal(
+            story.Marker,
+            (await SendAsync(site, "PATCH " + file, new { credit = "Ann" }, justice))["caption"]
+        );
+    }
+
+    [Theory]
+    [InlineData("Canals", "Waterways", "PATCH", """{"status": "Withdrawn"}""", "PATCH", """{"status": "Published"}""")]
+    [InlineData("Mills", "Industry", "POST /kill", null, "POST /revive", null)]
+    public async Task An_article_that_is_off_the_site_goes_with_its_renamed_section(
+        string former,
+        string name,
+        string removal,
+        string? removalBody,
+        string revival,
+        string? revivalBody
+    )
+    {
+        var (formerId, id) = (former.ToLowerInvariant(), name.ToLowerInvariant());
+        await new TestStory(site).PostAsync(new { section = former });
+        await story.PostAsync(new { section = former });
+        var path = await site.WaitForPathAsync(story.Id);
+        await story.SendAsync(removal, removalBody);
+        await story.WaitForPageAsync(null);
+        var version = (await story.ReadAsync())["article.version"];
+
+        await RenameAsync(formerId, name);
+        var key = await CreateKeyForAsync(name);
+        await site.ExpectAsync("the article in the list of the new name", async () =>
+            (await SendAsync(site, "GET /api/articles", null, key)).Text.Contains(story.Marker)
+        );
+        Assert.Equal(version, (await story.SendAsync("GET", null, key))["article.version"]);
+        Assert.Equal(410, await GetStatusAsync(site, path));
+
+        await story.SendAsync(revival, revivalBody);
+        await story.WaitForPageAsync(story.Marker);
+        Assert.StartsWith($"/{id}/", (await story.ReadAsync())["path"]);
+    }
+
+    [Fact]
     public async Task An_export_replaces_an_item_in_review_only_within_the_limit()
     {
         var export = new TestExport("https://old.example");
