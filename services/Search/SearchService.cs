@@ -38,7 +38,7 @@ public sealed partial class SearchService() : SiteModule(ModuleManifest.Find("se
             builder.AddOpenSearch(new OpenSearchAddress(connection));
         else
             AddLucene(builder);
-        builder.Services.AddSingleton<LivePostIndexer>();
+        builder.Services.AddSingleton<LivePostIndexer>().AddSingleton<RelatedQueue>();
         builder.AddProcessReport(ServiceName, _ => MaxLag);
         builder.AddMeasurement("search engine", (services, _) =>
         {

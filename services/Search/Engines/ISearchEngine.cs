@@ -8,6 +8,9 @@ namespace Broadsheet.Search.Engines;
 /// </summary>
 internal interface ISearchEngine
 {
+    /// <summary>How many queries that a page can do without may run at a time.</summary>
+    int MaxOptionalQueries { get; }
+
     /// <summary>
     /// Indexes each article unless the index has this version or a newer one, and returns the results in their order.
     /// With <paramref name="rewrite"/> the same version is indexed again.

@@ -15,8 +15,6 @@ namespace Broadsheet.Search.Queries;
 /// </summary>
 internal static class SearchApi
 {
-    private const int MaxRelated = 4;
-
     /// <summary>Maps the routes.</summary>
     public static void Map(IEndpointRouteBuilder routes)
     {
@@ -58,14 +56,9 @@ internal static class SearchApi
 
     private static async Task<Ok<IReadOnlyList<string>>> FindRelatedAsync(
         string id,
-        ISearchEngine engine,
-        TimeProvider time,
+        RelatedQueue queue,
         CancellationToken cancellation
-    )
-    {
-        using var index = engine.OpenView(cancellation);
-        return TypedResults.Ok(await index.FindRelatedAsync(id, MaxRelated, time.GetUtcNow()));
-    }
+    ) => TypedResults.Ok(await queue.FindAsync(id, cancellation));
 
     private static ProblemHttpResult Reject(Problem problem) =>
         TypedResults.Problem(problem.Detail, statusCode: problem.Status, title: "Invalid search parameter");

@@ -6,6 +6,9 @@ namespace Broadsheet.Search.Engines.Lucene;
 /// <summary>The default engine: every process has an <see cref="ArticleIndex"/> of its own.</summary>
 internal sealed class LuceneEngine(Lazy<ArticleIndex> index) : ISearchEngine
 {
+    /// <summary>Half of the cores, because a query keeps one busy.</summary>
+    public int MaxOptionalQueries => Math.Max(1, Environment.ProcessorCount / 2);
+
     /// <inheritdoc />
     public Task<IReadOnlyList<WriteResult>> WriteAsync(
         IReadOnlyList<Article> articles,

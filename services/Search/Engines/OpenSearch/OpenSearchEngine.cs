@@ -17,6 +17,9 @@ internal sealed class OpenSearchEngine(
     private readonly RequestBatcher<bool> refreshes = CreateRefresher(indexes, time);
     private volatile OpenSearchTerms? lastTerms;
 
+    /// <summary>No limit, because a query takes no thread while it waits for the cluster.</summary>
+    public int MaxOptionalQueries => int.MaxValue;
+
     /// <inheritdoc />
     public async Task<IReadOnlyList<WriteResult>> WriteAsync(
         IReadOnlyList<Article> articles,
