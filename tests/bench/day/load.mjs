@@ -8,6 +8,7 @@ export class Load {
   failures = [];
   #running = new Set();
   #isStopped = false;
+  #began = performance.now();
 
   // Each round starts on time, so that slow responses do not reduce the load.
   repeat(intervalMs, action) {
@@ -43,8 +44,9 @@ export class Load {
   }
 
   #fail(message) {
+    const failure = `After ${Math.round((performance.now() - this.#began) / 1_000)} s: ${message}`;
     // A run takes an hour, so the first failures show at once.
-    if (this.failures.push(message) <= 10) console.error(message);
+    if (this.failures.push(failure) <= 10) console.error(failure);
   }
 
   #track(work) {

@@ -19,8 +19,9 @@ export async function browse(site, path, cookie = {}, body = undefined) {
     headers: { ...cookie, Origin: site.site, 'Content-Type': type },
   };
   const response = await ask(site, path, sending ?? { headers: cookie });
-  if (response.status >= 400) throw new Error(`${path}: ${response.status} ${response.body.toString().slice(0, 200)}`);
-  return response;
+  if (response.status < 400) return response;
+  const text = response.headers['content-encoding'] ? '' : response.body.toString().slice(0, 200);
+  throw new Error(`${path}: ${response.status} ${text}`);
 }
 
 async function signInMember(site, email, codes) {
