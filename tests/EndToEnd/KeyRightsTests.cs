@@ -41,7 +41,12 @@ public abstract class KeyRightsTests(TestSite site)
     {
         var key = await CreateKeyAsync(SportKey);
         await story.PostAsync(new { section = "Sports cars" });
-        var paths = JsonNode.Parse(await site.GetTextAsync("/api/openapi.json"))!["paths"]!.AsObject();
+        // The first request builds the description, which can outlast the gateway's time-out on a busy machine.
+        var paths = await Poll.ForAsync(
+            "the API's description",
+            async () => JsonNode.Parse(await site.GetTextAsync("/api/openapi.json"))!["paths"]?.AsObject(),
+            TimeSpan.FromMinutes(2)
+        );
         var lines = (
             from path in paths
             where path.Key.StartsWith("/api/articles/{id}", StringComparison.Ordinal)
