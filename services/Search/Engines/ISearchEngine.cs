@@ -8,7 +8,7 @@ namespace Broadsheet.Search.Engines;
 /// </summary>
 internal interface ISearchEngine
 {
-    /// <summary>How many queries that a page can do without may run at a time.</summary>
+    /// <summary>The limit for concurrent queries that a page can do without.</summary>
     int MaxOptionalQueries { get; }
 
     /// <summary>

@@ -270,7 +270,6 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
         string? revivalBody
     )
     {
-        var (formerId, id) = (former.ToLowerInvariant(), name.ToLowerInvariant());
         await new TestStory(site).PostAsync(new { section = former });
         await story.PostAsync(new { section = former });
         var path = await site.WaitForPathAsync(story.Id);
@@ -278,7 +277,7 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
         await story.WaitForPageAsync(null);
         var version = (await story.ReadAsync())["article.version"];
 
-        await RenameAsync(formerId, name);
+        await RenameAsync(former.ToLowerInvariant(), name);
         var key = await CreateKeyForAsync(name);
         await site.ExpectAsync("the article in the list of the new name", async () =>
             (await SendAsync(site, "GET /api/articles", null, key)).Text.Contains(story.Marker)
@@ -288,7 +287,7 @@ public sealed class SectionLimitTests(OneProcessSite site) : IClassFixture<OnePr
 
         await story.SendAsync(revival, revivalBody);
         await story.WaitForPageAsync(story.Marker);
-        Assert.StartsWith($"/{id}/", (await story.ReadAsync())["path"]);
+        Assert.StartsWith($"/{name.ToLowerInvariant()}/", (await story.ReadAsync())["path"]);
     }
 
     [Fact]
