@@ -27,7 +27,7 @@ public abstract class PageDeliveryTests(TestSite site)
                 }
             )
         );
-        await site.ExpectAsync("it in its section", async () => (await site.GetTextAsync("/edge")).Contains("Encoded"));
+        await site.WaitForTextAsync("/edge", "Encoded");
         using var request = new HttpRequestMessage(HttpMethod.Get, "/edge");
         request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue(encoding));
         using var answer = await site.Reader.SendAsync(request);
@@ -93,9 +93,7 @@ public abstract class PageDeliveryTests(TestSite site)
                 body = "<p>x</p>",
             }
         );
-        await site.ExpectAsync("the new section", async () =>
-            (await site.GetTextAsync("/late-section")).Contains(guid)
-        );
+        await site.WaitForTextAsync("/late-section", guid);
     }
 
     [Fact]

@@ -53,9 +53,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
             var body = CreateFeed(headline);
             var started = Stopwatch.GetTimestamp();
             Assert.Equal(HttpStatusCode.Accepted, await DeliverAsync(request, body, Sign(request, body)));
-            await site.ExpectAsync(headline, async () =>
-                (await site.GetTextAsync($"/pushed-{run}")).Contains($"{headline} {run}", StringComparison.Ordinal)
-            );
+            await site.WaitForTextAsync($"/pushed-{run}", $"{headline} {run}");
             took.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
         TestContext.Current.TestOutputHelper!.WriteLine(
