@@ -38,13 +38,15 @@ internal static class LibraryApi
                 ApiParameter.After
             )
             .Produces<MediaListPage>()
-            .ProducesProblem(400);
+            .ProducesProblem(400)
+            .ProducesProblem(503);
         api.MapGet(FilePath, async (string id, HttpRequest request, MediaLibrary library) =>
                 Respond(request, await FindAsync(id, request, library))
             )
             .WithSummary("Read a file of the media library")
             .Produces<MediaItem>()
-            .ProducesProblem(404);
+            .ProducesProblem(404)
+            .ProducesProblem(503);
         api.MapPatch(FilePath, PatchAsync)
             .Declare(SectionReach.Handler, EndpointEffect.Private)
             .Accepts<MediaPatch>("application/merge-patch+json", "application/json")
@@ -52,7 +54,8 @@ internal static class LibraryApi
             .WithMetadata(ApiParameter.IfMatch)
             .Produces<MediaItem>()
             .ProducesProblem(400)
-            .ProducesProblem(404);
+            .ProducesProblem(404)
+            .ProducesProblem(503);
         api.MapGet(FilePath + "/uses", ListUsesAsync)
             .WithSummary("List the articles, fronts and pages that use a file")
             .Produces<MediaUseReport>()

@@ -130,15 +130,4 @@ internal sealed class PollingServices : IDisposable
         new(Sources, Poller, Queue, hosts, options, time, NullLogger<PollWorker>.Instance);
 
     public void Dispose() => file.Dispose();
-
-    private sealed class AbsentService : HttpMessageHandler, IHttpClientFactory
-    {
-        public HttpClient CreateClient(string name) =>
-            new(this, disposeHandler: false) { BaseAddress = new("http://search") };
-
-        protected override Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request,
-            CancellationToken cancellationToken
-        ) => throw new HttpRequestException("Connection refused");
-    }
 }
