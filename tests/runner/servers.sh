@@ -56,7 +56,9 @@ set_up() {
   fi
   if wants endtoend; then provide BROADSHEET_TEST_FFMPEG ffmpeg; fi
   if has_long_test BlueskyServerTests; then provide BROADSHEET_TEST_BLUESKY bluesky; fi
-  if has_long_test RollingUpgradeTests; then provide BROADSHEET_TEST_RELEASE release; fi
+  if has_long_test RollingUpgradeTests || has_long_test that_the_last_release_has_filled; then
+    provide BROADSHEET_TEST_RELEASE release
+  fi
   if has_long_test SoldSubscriptionTests; then provide BROADSHEET_TEST_RELEASE_04 release 8410a463; fi
   has npm || return 0
   if wants format endtoend; then
