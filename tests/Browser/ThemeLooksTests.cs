@@ -174,7 +174,14 @@ public sealed class ThemeLooksTests(ThemeLooksTests.SampleBrowser samples)
     {
         public BrowserFixture Browser { get; } = new() { Site = new() { HasSamples = true } };
 
-        public ValueTask InitializeAsync() => Browser.InitializeAsync();
+        public async ValueTask InitializeAsync()
+        {
+            await Browser.InitializeAsync();
+            // A sample that is rendered before Search has it shows no related articles for a minute. Without the
+            // restart, its page would change in the middle of a test.
+            if (SharedChromium.Path is not null)
+                await Browser.Site.RestartAsync();
+        }
 
         public ValueTask DisposeAsync() => Browser.DisposeAsync();
     }
