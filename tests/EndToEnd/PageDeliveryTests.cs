@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Http.Headers;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
@@ -27,7 +28,7 @@ public abstract class PageDeliveryTests(TestSite site)
                 }
             )
         );
-        await site.WaitForTextAsync("/edge", "Encoded");
+        await site.ExpectTextAsync("/edge", "Encoded");
         using var request = new HttpRequestMessage(HttpMethod.Get, "/edge");
         request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue(encoding));
         using var answer = await site.Reader.SendAsync(request);
@@ -93,7 +94,7 @@ public abstract class PageDeliveryTests(TestSite site)
                 body = "<p>x</p>",
             }
         );
-        await site.WaitForTextAsync("/late-section", guid);
+        await site.ExpectTextAsync("/late-section", guid);
     }
 
     [Fact]

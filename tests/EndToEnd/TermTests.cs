@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 
@@ -33,7 +34,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         await WaitForRedirectAsync(oldPath, oldPath.Replace("/old-", "/new-", StringComparison.Ordinal));
         await WaitForRedirectAsync($"/old-{run}/local", $"/new-{run}/local");
         await WaitForRedirectAsync($"/old-{run}/feed.atom", $"/new-{run}/feed.atom");
-        await WaitForTextAsync($"/new-{run}/local", "Near &lt;b&gt;you");
+        await site.ExpectTextAsync($"/new-{run}/local", "Near &lt;b&gt;you");
         Assert.Equal(before["article.updated"], (await story.ReadAsync())["article.updated"]);
         // The sender knows nothing of the new name. Its limit has followed the section.
         Assert.Equal(202, (await story.PostAsync(new { section = $"Old {run} / Local" }, key)).Status);
@@ -47,8 +48,8 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         Assert.Equal(200, (await SendAsync($"PATCH /api/site/sections/new-{run}", new { name = $"Old {run}" })).Status);
 
         await WaitForRedirectAsync($"/new-{run}/local", $"/old-{run}/local");
-        await WaitForTextAsync($"/old-{run}/local", "Near &lt;b&gt;you");
-        await WaitForTextAsync(oldPath, story.Marker);
+        await site.ExpectTextAsync($"/old-{run}/local", "Near &lt;b&gt;you");
+        await site.ExpectTextAsync(oldPath, story.Marker);
     }
 
     [Fact]
@@ -104,7 +105,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         await WaitForRedirectAsync($"/authors/j-muller-{run}", $"/authors/jo-miller-{run}");
         await first.WaitForPageAsync($"<bdi>Jo Miller {run}</bdi>");
         await first.WaitForPageAsync("Guest");
-        await WaitForTextAsync($"/topics/birds-{run}/feed.xml", first.Marker);
+        await site.ExpectTextAsync($"/topics/birds-{run}/feed.xml", first.Marker);
         await site.ExpectAsync("one topic", async () => (await second.ReadAsync())["article.topics.1"] is null);
         await PublishAsync(new { topics = new[] { $"OWLS {run}" } });
         await WaitForCountAsync($"topics/birds-{run}", 3);
@@ -116,7 +117,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         var story = await PublishAsync(new { section = "S" + run, topics = new[] { "Secret" + run, "Open" + run } });
         var path = await site.WaitForPathAsync(story.Id);
         string[] places = [path, $"/s{run}/feed.xml", $"/s{run}/feed.json", "/topics"];
-        await WaitForTextAsync(path, "Secret" + run);
+        await site.ExpectTextAsync(path, "Secret" + run);
 
         await SendAsync($"PATCH /api/site/topics/secret{run}", new { isHidden = true, position = 1 });
         await SendAsync($"PATCH /api/site/topics/open{run}", new { position = 1 });
@@ -129,7 +130,7 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
             );
         Assert.Equal(HttpStatusCode.NotFound, (await site.Reader.GetAsync($"/topics/secret{run}")).StatusCode);
         await SendAsync($"PATCH /api/site/topics/secret{run}", new { isHidden = false });
-        await WaitForTextAsync(path, "Secret" + run);
+        await site.ExpectTextAsync(path, "Secret" + run);
     }
 
     [Fact]
@@ -194,11 +195,6 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
     private Task WaitForCountAsync(string term, int count) =>
         site.ExpectAsync($"{count} articles in {term}", async () =>
             (await SendAsync("GET /api/site/" + term))["articles"] == $"{count}"
-        );
-
-    private Task WaitForTextAsync(string path, string text) =>
-        site.ExpectAsync($"'{text}' at {path}", async () =>
-            (await site.GetTextAsync(path)).Contains(text, StringComparison.Ordinal)
         );
 
     private Task WaitForRedirectAsync(string from, string to) =>

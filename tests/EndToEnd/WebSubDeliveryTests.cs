@@ -7,6 +7,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Xunit;
@@ -53,7 +54,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
             var body = CreateFeed(headline);
             var started = Stopwatch.GetTimestamp();
             Assert.Equal(HttpStatusCode.Accepted, await DeliverAsync(request, body, Sign(request, body)));
-            await site.WaitForTextAsync($"/pushed-{run}", $"{headline} {run}");
+            await site.ExpectTextAsync($"/pushed-{run}", $"{headline} {run}");
             took.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
         TestContext.Current.TestOutputHelper!.WriteLine(

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.EndToEnd.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Publication;
@@ -104,7 +105,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
 
         var added = await SendAsync("PATCH", new { editions = new[] { new { language = "it", name = "La Marea" } } });
 
-        await WaitForTextAsync("/it", italian.Marker);
+        await site.ExpectTextAsync("/it", italian.Marker);
         await WaitForPathAsync(computers, "/it-section/");
         Assert.Equal("/it" + old, (await site.Reader.GetAsync(old)).Headers.Location?.OriginalString);
         Assert.Contains(italian.Marker, await site.GetTextAsync("/it/feed.xml"));
@@ -114,7 +115,7 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
 
         await SendAsync("PATCH", """{"editions":null}""", added["version"]);
         await WaitForPathAsync(italian, old);
-        await WaitForTextAsync("/latest", italian.Marker);
+        await site.ExpectTextAsync("/latest", italian.Marker);
     }
 
     [Fact]
@@ -228,14 +229,14 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
         var sample = await File.ReadAllTextAsync(path);
         await RestartAsync(sample.Replace("\"name\": \"The Oster Courier\"", "\"name\": \"Filed name\""));
 
-        await WaitForTextAsync("/", "<title>Filed name");
+        await site.ExpectTextAsync("/", "<title>Filed name");
         Assert.Contains("Stored footer", await site.GetTextAsync("/"));
         Assert.Equal("publication.json", (await SendAsync("GET"))["fixed.name"]);
         Assert.Equal(409, (await SendAsync("PATCH", new { name = "Other" })).Status);
         Assert.Contains("Fixed by publication.json", await own.Administrator.GetPageAsync("/newsroom/settings"));
 
         await RestartAsync(sample);
-        await WaitForTextAsync("/", "<title>Stored name");
+        await site.ExpectTextAsync("/", "<title>Stored name");
 
         async Task RestartAsync(string file)
         {
@@ -268,14 +269,6 @@ public sealed class SettingsTests(SettingsTests.OwnSite own) : IClassFixture<Set
 
     private Task<TestStory.Reply> UploadAsync(string svg) =>
         new TestStory(site).SendAsync($"POST {Api}/pictures", svg, type: "image/svg+xml");
-
-    private Task WaitForTextAsync(string path, string text) =>
-        site.ExpectAsync($"'{text}' at {path}", async () =>
-            (await (await site.Reader.GetAsync(path)).Content.ReadAsStringAsync()).Contains(
-                text,
-                StringComparison.Ordinal
-            )
-        );
 
     private Task WaitForPathAsync(TestStory story, string start) =>
         site.ExpectAsync($"a URL below {start}", async () =>

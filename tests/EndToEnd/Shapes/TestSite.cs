@@ -178,17 +178,6 @@ public abstract partial class TestSite : IAsyncLifetime
         return await answer.Content.ReadAsStringAsync();
     }
 
-    /// <summary>
-    /// Waits for a page with a text. The status counts, because the page for 404 shows the newest headlines, and on
-    /// MongoDB an article is stored a moment before its new section.
-    /// </summary>
-    public Task WaitForTextAsync(string path, string text) => ExpectAsync($"'{text}' at {path}", async () =>
-        {
-            using var answer = await Reader.GetAsync(path);
-            var body = await answer.Content.ReadAsStringAsync();
-            return answer.IsSuccessStatusCode && body.Contains(text, StringComparison.Ordinal);
-        });
-
     /// <summary>Ids of all articles that a section lists, over all its pages.</summary>
     public async Task<List<string>> ReadListedIdsAsync(string section)
     {

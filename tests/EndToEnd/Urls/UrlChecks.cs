@@ -43,9 +43,15 @@ internal static class UrlChecks
             Assert.Equal((url, expected), (url, await site.AskAsync(url)));
     }
 
-    /// <summary>Waits until a page has a text, or until it lacks it.</summary>
+    /// <summary>
+    /// Waits until a page has a text, or until it lacks it. The status counts, because the page for 404 shows the
+    /// newest headlines, and on MongoDB an article is stored a moment before its new section.
+    /// </summary>
     public static Task ExpectTextAsync(this TestSite site, string url, string text, bool isThere = true) =>
         site.ExpectAsync($"{url} {(isThere ? "with" : "without")} {text}", async () =>
-            (await site.GetTextAsync(url)).Contains(text, StringComparison.Ordinal) == isThere
-        );
+        {
+            using var answer = await site.Reader.GetAsync(url);
+            var body = await answer.Content.ReadAsStringAsync();
+            return answer.IsSuccessStatusCode && body.Contains(text, StringComparison.Ordinal) == isThere;
+        });
 }
