@@ -2,7 +2,9 @@
 // Articles per second from the request until they are searchable and visible, with CPU time and memory of each process.
 //
 //   tests/bench/run ingest [--shape one|distributed|both] [--articles 20000] [--batch 250] [--senders 1] [--ahead 4000]
-//                          [--corpora FOLDER] [--cores 0,1] [--profile SECONDS] [--no-build]
+//                          [--corpora FOLDER] [--cores 0,1] [--profile SECONDS] [--release FOLDER] [--no-build]
+//
+//   --release  the programs that tests/release/setup has built; their all-in-one site is measured as a reference
 //
 // Everything runs on the given cores, the sender included. The articles are made from the Reuters newswire, see
 // reuters.mjs. The sender waits while more than --ahead articles are not visible yet. The time ends with the last
@@ -14,7 +16,7 @@
 // $BROADSHEET_TEST_BACKING.
 import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { execFileSync, spawn } from 'node:child_process';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import {
   folder,
   freePort,
@@ -32,9 +34,10 @@ import {
   uptime,
   yardstick,
 } from '../edge/servers.mjs';
+import { builtPrograms } from '../edge/services.mjs';
 import { reuters } from './reuters.mjs';
 
-const { shape, articles, batch, senders, ahead, corpora, cores, profile, warm } = options(import.meta.url, {
+const { shape, articles, batch, senders, ahead, corpora, cores, profile, warm, release } = options(import.meta.url, {
   shape: 'both',
   articles: 20_000,
   batch: 250,
@@ -44,6 +47,7 @@ const { shape, articles, batch, senders, ahead, corpora, cores, profile, warm } 
   cores: '0,1',
   profile: 0,
   warm: 2_000,
+  release: '',
 });
 const KEY = 'key-of-the-bench-0123456789abcdef';
 const collection = reuters(corpora);
@@ -84,13 +88,13 @@ const program = (project, port, own, settings) => {
 };
 const ready = port => fetch(`http://127.0.0.1:${port}/health/ready`).then(answer => answer.ok);
 
-async function oneProcess() {
+async function oneProcess(programs) {
   const own = folder('ingest-one'),
     port = await freePort();
   const site = start(
     'dotnet',
     [
-      join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll'),
+      resolve(programs, 'Broadsheet.AllInOne.dll'),
       '--no-samples',
       '--urls',
       `http://127.0.0.1:${port}`,
@@ -308,6 +312,7 @@ async function measure(name, make) {
   table([['MB on disk', ''], ...disk.filter(([, size]) => size > 1).map(([name, size]) => [name, String(size)])]);
 }
 
-if (shape !== 'distributed') await measure('One process', oneProcess);
+if (shape !== 'distributed') await measure('One process', () => oneProcess(builtPrograms));
+if (release) await measure('One process of the release', () => oneProcess(release));
 if (shape !== 'one') await measure('Distributed', distributed);
 process.exit(0);
