@@ -1,11 +1,15 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Microsoft.AspNetCore.Mvc;
 using Polly;
 
 namespace Broadsheet.Clients;
 
-/// <summary>The base of the typed clients. A rejection or an outage is returned as a problem.</summary>
+/// <summary>
+/// The base of the typed clients. A refusal is returned as a problem, and no answer is an <see
+/// cref="OutageException"/>.
+/// </summary>
 /// <param name="clients">Creates the HTTP client.</param>
 /// <param name="time">The clock on which a request times out.</param>
 /// <param name="name">Name of the HTTP client, see <see cref="ClientRegistration"/>.</param>
@@ -69,7 +73,7 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
         }
         catch (Exception exception) when (IsOutage(exception, cancellation))
         {
-            return outage;
+            throw new OutageException(outage, exception);
         }
     }
 
@@ -86,7 +90,7 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
         }
         catch (Exception exception) when (IsOutage(exception, cancellation))
         {
-            return outage;
+            throw new OutageException(outage, exception);
         }
     }
 
@@ -101,20 +105,22 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
             status is >= 500 and not StatusCodes.Status507InsufficientStorage
             && !request.ExplainedStatuses.Contains(status)
         )
-            return outage;
+            throw new OutageException(outage);
         // The server itself rejects a malformed request without a body.
         var problem =
             status == StatusCodes.Status400BadRequest && response.Content.Headers.ContentLength == 0
                 ? new()
                 : (await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation))!;
-        return ProblemFields.Read(problem.Detail ?? response.ReasonPhrase ?? "", status, problem.Extensions) with
+        var read = ProblemFields.Read(problem.Detail ?? response.ReasonPhrase ?? "", status, problem.Extensions) with
         {
             Extensions = problem.Extensions.AsReadOnly(),
         };
+        return status == StatusCodes.Status503ServiceUnavailable ? throw new OutageException(read) : read;
     }
 
     // A client that retries ends with exceptions of its own.
     private static bool IsOutage(Exception exception, CancellationToken cancellation) =>
-        exception is HttpRequestException or IOException or JsonException or ExecutionRejectedException
+        exception is HttpRequestException and not OutageException
+        || exception is IOException or JsonException or ExecutionRejectedException
         || (exception is OperationCanceledException && !cancellation.IsCancellationRequested);
 }

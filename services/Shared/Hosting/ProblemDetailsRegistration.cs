@@ -11,6 +11,7 @@ internal static class ProblemDetailsRegistration
 {
     public static void AddProblems(this IServiceCollection services)
     {
+        services.AddExceptionHandler<OutageHandler>();
         services.AddProblemDetails(options =>
             options.CustomizeProblemDetails = context =>
                 context.ProblemDetails.Detail ??= Advice(context.ProblemDetails.Status)

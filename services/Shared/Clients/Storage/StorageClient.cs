@@ -1,5 +1,6 @@
 using System.Net;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 
@@ -25,9 +26,12 @@ public sealed class StorageClient(
     public Task<Result<StorageStatus>> ReadStatusAsync(CancellationToken cancellation) =>
         GetAsync<StorageStatus>("/status", cancellation);
 
-    /// <summary>The state of an article after all writes that were accepted so far; 503 if they are late.</summary>
+    /// <summary>The state of an article after all writes that were accepted so far.</summary>
+    /// <exception cref="OutageException">Storage does not answer, or those writes are late.</exception>
     public async Task<Result<ArticleState>> FindSettledStateAsync(string id, CancellationToken cancellation) =>
-        await pending.WaitForArticleAsync(id, cancellation) ? await FindStateAsync(id, cancellation) : IIntake.Late;
+        await pending.WaitForArticleAsync(id, cancellation)
+            ? await FindStateAsync(id, cancellation)
+            : throw new OutageException(IIntake.Late);
 
     /// <summary>The effects that copies would have now, in their order. Nothing is stored.</summary>
     public Task<Result<ChangeReport[]>> PreviewAsync(ArticleReceived[] copies, CancellationToken cancellation) =>
@@ -52,7 +56,7 @@ public sealed class StorageClient(
             cancellation
         );
 
-    /// <summary>The current state of an article. Status 404: Storage does not have it. Status 503: no answer.</summary>
+    /// <summary>The current state of an article. Status 404: Storage does not have it.</summary>
     public Task<Result<ArticleState>> FindStateAsync(string id, CancellationToken cancellation) =>
         GetAsync<ArticleState>($"/articles/{Uri.EscapeDataString(id)}/state", cancellation);
 
