@@ -138,6 +138,8 @@ internal static class ProcessTroubleFinder
 
             "removals" => "Check that Storage and its bucket answer. Until then, the bucket may still have the files.",
             "audience hold" => "Stop the original site first, so that readers get nothing twice.",
+            "releases" => "Check that ingestion and the broker run, that Storage reaches Services__Ingestion, and "
+                + "look at /ops/failed. The stories come out by themselves afterwards.",
             "queue" => $"Look at the log of {name}. If it has no errors, start another process of it.",
             "ingestion shards" or "storage shards" or "rendering shards" =>
                 "Name the routers (mongos) in ConnectionStrings__MongoDB, with a user who may shard. "
@@ -147,7 +149,8 @@ internal static class ProcessTroubleFinder
 
     private static Trouble CreateBrokerTrouble(string name) =>
         new(
-            $"{name} has no connection to the message broker.",
-            "Start RabbitMQ, and check ConnectionStrings__RabbitMQ. Articles are accepted meanwhile and follow later."
+            $"{name} has no working connection to the message broker.",
+            "Start RabbitMQ, and check ConnectionStrings__RabbitMQ. If it runs, look for a memory or disk alarm with "
+                + "rabbitmq-diagnostics alarms. Articles are accepted meanwhile and follow later."
         );
 }

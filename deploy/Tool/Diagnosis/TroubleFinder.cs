@@ -68,7 +68,8 @@ internal static class TroubleFinder
                 facts.ApiProblem is { } problem
                     ? $"The API cannot tell the state of the site: {AsClause(problem)}."
                     : "The API does not answer, so most checks were left out.",
-                "Check that the database and the service ingestion run, and look at the log of ingestion."
+                "Check that the database and the service ingestion run, and look at the log of ingestion. "
+                    + "Scheduled stories are held back while it is down."
             );
     }
 

@@ -143,8 +143,10 @@ public static partial class Health
         var warnings = report
             .Entries.Where(entry => entry.Value.Tags.Contains(WarningTag) && entry.Value.Description is not null)
             .ToDictionary(entry => entry.Key, entry => entry.Value.Description!);
-        if (services.GetService<BusConnectionMonitor>()?.IsConnected == false)
-            warnings[BusCheckName] = "The broker is not connected: changes come late.";
+        if (services.GetService<BusConnectionMonitor>() is { IsConnected: false } bus)
+            warnings[BusCheckName] = bus.IsStalled
+                ? "The broker is connected but delivers nothing: changes come late."
+                : "The broker is not connected: changes come late.";
         return (missing, warnings);
     }
 

@@ -12,7 +12,7 @@ namespace Broadsheet.Tests.EndToEnd.Distributed;
 public sealed class DistributedDoctorTests(SiteWithOwnServers site)
 {
     [Theory]
-    [InlineData("rabbitmq", "has no connection to the message broker.", "Start RabbitMQ")]
+    [InlineData("rabbitmq", "has no working connection to the message broker.", "Start RabbitMQ")]
     [InlineData("mongodb", "storage cannot use its database: ", "Start MongoDB")]
     [InlineData("search", "The service search does not answer.", "Start it")]
     [InlineData("ingestion", "The API cannot tell the state of the site: ", "ingestion")]
@@ -31,7 +31,7 @@ public sealed class DistributedDoctorTests(SiteWithOwnServers site)
     }
 
     [Theory]
-    [InlineData("rabbitmq", "has no connection to the message broker.")]
+    [InlineData("rabbitmq", "has no working connection to the message broker.")]
     [InlineData("mongodb", "cannot use its database")]
     public async Task A_missing_server_is_one_problem(string program, string problem)
     {

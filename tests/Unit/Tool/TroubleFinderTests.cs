@@ -93,7 +93,7 @@ public sealed class TroubleFinderTests
                 "for this name"
             },
             { "a service is away", "The service search does not answer.", "Services__search" },
-            { "the broker is away", "storage has no connection to the message broker.", "Start RabbitMQ" },
+            { "the broker is away", "storage has no working connection to the message broker.", "Start RabbitMQ" },
             { "the database is away", "storage cannot use its database: it does not answer.", "Start MongoDB" },
             { "the index is behind", "The search index is not complete: 500 articles so far.", "Wait until" },
             { "the pages are behind", "The pages are not complete: 500 articles so far.", "Wait until" },
@@ -162,7 +162,7 @@ public sealed class TroubleFinderTests
             }
         );
         var trouble = Assert.Single(TroubleFinder.FindTroubles(facts));
-        Assert.Equal("storage has no connection to the message broker.", trouble.Problem);
+        Assert.Equal("storage has no working connection to the message broker.", trouble.Problem);
         Assert.EndsWith("Also affected: search, ingestion.", trouble.Remedy);
     }
 

@@ -3,21 +3,35 @@ using Microsoft.Extensions.Logging;
 
 namespace Broadsheet.Hosting.Messaging;
 
-/// <summary>Tracks whether the queues of this process are connected, and raises an event when that changes.</summary>
+/// <summary>
+/// Tracks whether events reach this process, and raises an event when that changes. A broker that is connected but
+/// does not deliver counts as lost.
+/// </summary>
 public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> logger) : IReceiveEndpointObserver
 {
     private readonly Dictionary<Uri, (bool Ready, IReceiveEndpoint Endpoint)> queues = [];
     private readonly HashSet<Uri> expectedRestarts = [];
     private bool? connected;
     private volatile bool stopping;
+    private volatile bool isStalled;
 
-    /// <summary>Whether all queues are connected. False before the first connection.</summary>
+    /// <summary>Whether all queues are connected and the broker delivers. False before the first connection.</summary>
     public bool IsConnected
     {
         get
         {
             lock (queues)
-                return connected == true;
+                return connected == true && !isStalled;
+        }
+    }
+
+    /// <summary>Whether all queues are connected, but the broker does not deliver.</summary>
+    public bool IsStalled
+    {
+        get
+        {
+            lock (queues)
+                return connected == true && isStalled;
         }
     }
 
@@ -98,6 +112,28 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
             expectedRestarts.Add(queue);
     }
 
+    /// <summary>Takes the result of a <see cref="BrokerProbe"/>.</summary>
+    internal void SetStalled(bool isStalledNow)
+    {
+        lock (queues)
+        {
+            var isChange = isStalled != isStalledNow && connected == true;
+            isStalled = isStalledNow;
+            if (!isChange || stopping)
+                return;
+        }
+        if (isStalledNow)
+        {
+            Log.Stalled(logger);
+            Lost?.Invoke();
+        }
+        else
+        {
+            Log.Restored(logger);
+            Restored?.Invoke();
+        }
+    }
+
     private Task UpdateQueueAsync(ReceiveEndpointEvent change, bool ready)
     {
         var queue = change.InputAddress;
@@ -114,7 +150,7 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
             isConnectedNow = queues.Values.All(queue => queue.Ready);
             connected = isConnectedNow;
         }
-        if (isConnectedNow && wasConnected != true)
+        if (isConnectedNow && wasConnected != true && !isStalled)
         {
             if (wasConnected is not null)
                 Log.Restored(logger);
@@ -136,6 +172,12 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
             Message = "Lost the connection to the broker; retrying until it answers"
         )]
         public static partial void Lost(ILogger logger);
+
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "The broker is connected but delivers nothing; check its memory and disk alarms"
+        )]
+        public static partial void Stalled(ILogger logger);
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Reconnected to the broker")]
         public static partial void Restored(ILogger logger);

@@ -23,6 +23,9 @@ namespace Broadsheet.Hosting.Messaging;
 /// </remarks>
 public static class BusRegistration
 {
+    /// <summary>Interval of the signs of life on a connection to the broker.</summary>
+    internal static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(10);
+
     // Part of the name of every queue that belongs to one process alone.
     private const string ProcessPrefix = "process-";
     private const int IdLength = 12;
@@ -218,7 +221,7 @@ public static class BusRegistration
         bus.UsingRabbitMq(
             (context, rabbit) =>
             {
-                rabbit.Host(broker, host => host.Heartbeat(TimeSpan.FromSeconds(10)));
+                rabbit.Host(broker, host => host.Heartbeat(Heartbeat));
                 rabbit.PrefetchCount = MaxConcurrentMessages;
                 rabbit.ConfigureJsonSerializerOptions(WithoutIndentation);
                 ConfigureRetries(rabbit, context);
@@ -231,6 +234,7 @@ public static class BusRegistration
             services.GetRequiredService<TimeProvider>(),
             services.GetRequiredService<ILogger<BusReconnector>>()
         ));
+        bus.AddSingleton<Job>(services => ActivatorUtilities.CreateInstance<BrokerProbe>(services, broker));
         bus.AddSingleton<Job>(services => ActivatorUtilities.CreateInstance<RetiredQueueCleaner>(services, broker));
     }
 

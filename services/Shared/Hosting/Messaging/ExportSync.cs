@@ -12,7 +12,7 @@ namespace Broadsheet.Hosting.Messaging;
 /// Keeps data that a service derives from Storage complete even if events are lost. It reads Storage's export (<c>GET
 /// /articles/export?since=</c>, one JSON object a line, Storage's clock in the header <c>As-Of</c>): all of it if the
 /// service has no data yet, else the changes since the last complete run. It runs at the start, when the bus is back,
-/// every ten seconds while the bus is away, and every ten minutes. Events keep coming during a run; versions make the
+/// every three seconds while the bus is away, and every ten minutes. Events keep coming during a run; versions make the
 /// two safe together. A read of everything saves its progress, and resumes after a failure or a restart.
 /// </summary>
 /// <typeparam name="T">A line of the export.</typeparam>
@@ -25,7 +25,7 @@ public abstract partial class ExportSync<T>(
 {
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan IntervalWhileCutOff = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan IntervalWhileCutOff = TimeSpan.FromSeconds(3);
 
     // Larger than any clock difference among Storage's processes.
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
