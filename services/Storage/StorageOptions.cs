@@ -14,6 +14,13 @@ internal sealed class StorageOptions
     public TimeSpan AnnounceWithin { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
+    /// Longest time for which a scheduled story waits while Ingestion does not answer. It then comes out, even if it
+    /// was postponed or killed. Zero waits without a limit.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "3650.00:00:00")]
+    public TimeSpan ReleaseWaitLimit { get; set; }
+
+    /// <summary>
     /// Time after its last change in which an article still absorbs duplicates. Later copies become articles of their
     /// own.
     /// </summary>

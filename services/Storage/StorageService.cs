@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
@@ -99,6 +100,7 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         builder.Services.AddSingleton<ArticleEraser>();
         builder.Services.AddSingleton<LivePostEditor>();
         AddJobs(builder.Services);
+        AddReleaseGuard(builder);
         builder.AddWarning("article clock", services => services.GetRequiredService<ArticleClockCheck>().Warning);
         builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<EditionMover>());
         builder.Services.AddSingleton<DuplicateResolver>();
@@ -107,6 +109,23 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         builder.Services.AddStorageBackup();
         builder.AddMedia();
         builder.AddRecordings();
+    }
+
+    private static void AddReleaseGuard(WebApplicationBuilder builder)
+    {
+        WaitingWritesClient.AddTo(builder);
+        builder.Services.AddSingleton<ReleaseGuard.Source>(services =>
+            services.GetRequiredService<WaitingWritesClient>().ListAsync
+        );
+        builder.Services.AddSingleton<ReleaseGuard>();
+        builder.AddWarning("releases", services => services.GetRequiredService<AnnouncementSweep>().Warning);
+        builder.AddMeasurement("releases", (services, _) =>
+        {
+            var waiting = services.GetRequiredService<AnnouncementSweep>().WaitingReleases;
+            var waited = services.GetRequiredService<TimeProvider>().GetUtcNow() - waiting.Oldest;
+            SiteMetrics.ReleaseWait.Record(waited?.TotalSeconds ?? 0);
+            return Task.CompletedTask;
+        });
     }
 
     private static void AddJobs(IServiceCollection services)

@@ -30,6 +30,9 @@ public sealed record ArticleEdit
     /// <summary>Whether scheduled changes of other paragraphs take this change in, instead of being stopped.</summary>
     public bool MergesPlans { get; init; }
 
+    /// <summary>Id of a plan that the change replaces. If the change is a plan, it gets this id.</summary>
+    public string? Replaces { get; init; }
+
     /// <summary>Whether the client sent a whole article, so that fields may be cleared by omission.</summary>
     public bool IsWhole { get; init; }
 

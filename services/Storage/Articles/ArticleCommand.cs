@@ -18,8 +18,32 @@ internal abstract record ArticleCommand
     /// <summary>The article that the changed one translates; null if there is none.</summary>
     public Article? Original { get; init; }
 
+    /// <summary>The article that the changed one translates, after the writes that wait for it.</summary>
+    public StoredArticle? OriginalState { get; init; }
+
+    /// <summary>The article's other writes that Ingestion has accepted and Storage has not applied.</summary>
+    public WaitingWrites Waiting { get; init; } = WaitingWrites.None;
+
+    /// <summary>The command for a translation of an article.</summary>
+    public ArticleCommand WithOriginal(StoredArticle? original) =>
+        original?.Article.RestrictedTo is null
+            ? this with
+            {
+                OriginalState = original,
+            }
+            : this with
+            {
+                OriginalState = original,
+                Original = original.Article,
+                FormerPictures = original.FormerPictures,
+            };
+
     /// <summary>A whole copy has arrived from a source or by <c>POST</c>.</summary>
-    public sealed record Receive(ArticleReceived Copy) : ArticleCommand;
+    public sealed record Receive(ArticleReceived Copy) : ArticleCommand
+    {
+        /// <summary>The copy's embargo before a newer copy postponed it.</summary>
+        public DateTimeOffset? SentEmbargo { get; } = Copy.Article.Embargo;
+    }
 
     /// <summary>A copy no longer matches its article and becomes one of its own.</summary>
     public sealed record SplitOff(SourceCopy Copy) : ArticleCommand;
@@ -65,7 +89,14 @@ internal abstract record ArticleCommand
     public sealed record DisplacePin(int Place) : ArticleCommand;
 
     /// <summary>The time of a plan, or the end of a pin, an embargo or the right to publish has come.</summary>
-    public sealed record ApplyDue : ArticleCommand;
+    public sealed record ApplyDue : ArticleCommand
+    {
+        /// <summary>
+        /// The time up to which Storage has applied all that Ingestion accepted. Later embargoes and plans wait, unless
+        /// a plan only takes the text from readers.
+        /// </summary>
+        public DateTimeOffset ClearUntil { get; init; } = DateTimeOffset.MaxValue;
+    }
 
     /// <summary>Editors have added or removed the editions in these languages.</summary>
     public sealed record MoveToEdition(IReadOnlyList<string> Languages) : ArticleCommand;

@@ -44,10 +44,10 @@ internal static class ArticleDecision
         var taxonomy = site.GetTaxonomy();
         command = ArticleRewrite.Apply(command, taxonomy.Refile);
         if (command is Receive receive)
-            command = receive with
-            {
-                Copy = RestrictionRules.KeepTiers(receive.Copy, current?.Article, command.Original),
-            };
+        {
+            var received = RestrictionRules.KeepTiers(receive.Copy, current?.Article, command.Original);
+            command = receive with { Copy = WaitingWriteRules.Postpone(received, current, command.Waiting, now) };
+        }
         if (current is null)
             return command switch
             {
@@ -90,25 +90,16 @@ internal static class ArticleDecision
             return ArticleRefiling.Apply(current, site, now);
 
         var before = ArticleRewrite.Apply(current.Unmask(), taxonomy.Refile);
-        return ApplyRule(before, command, site, now)
-            .Then<StoredArticle>(wanted =>
-                ReferenceEquals(wanted, before)
-                    ? current
-                    : ArticleVersioning.Complete(
-                        current,
-                        command is Receive or Edit or TakeProposal
-                            ? ArticleSchedule.StopOverruled(
-                                before.Article,
-                                wanted,
-                                command is Edit({ MergesPlans: true }, _)
-                            )
-                            : wanted,
-                        site,
-                        now,
-                        (command as Edit)?.EarlierText,
-                        command
-                    )
-            );
+        var ruled = ApplyRule(before, command, site, now);
+        if (ruled.Value is not { } wanted)
+            return ruled;
+        if (ReferenceEquals(wanted, before))
+            return current;
+        if (TranslationHold.FindObjection(wanted, command) is { } objection)
+            return objection;
+        if (command is Receive or Edit or TakeProposal)
+            wanted = ArticleSchedule.StopOverruled(before.Article, wanted, command is Edit({ MergesPlans: true }, _));
+        return ArticleVersioning.Complete(current, wanted, site, now, (command as Edit)?.EarlierText, command);
     }
 
     /// <summary>The refusal of a text for a killed article.</summary>
@@ -154,7 +145,7 @@ internal static class ArticleDecision
             HoldTranslation hold => TranslationHold.Apply(stored, hold),
             FollowRestriction follow => RestrictionRules.Follow(stored, follow),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
-            ApplyDue => ArticleSchedule.ApplyDue(stored, now),
+            ApplyDue due => ArticleSchedule.ApplyDue(stored, due.ClearUntil, now),
             _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),
         };
 

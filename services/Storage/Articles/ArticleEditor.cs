@@ -18,7 +18,8 @@ internal sealed partial class ArticleEditor(
     TimeProvider time,
     ILogger<ArticleEditor> logger,
     PlaybackReader? playbacks = null,
-    LostVersions? lostVersions = null
+    LostVersions? lostVersions = null,
+    BusConnectionMonitor? connection = null
 )
 {
     // Far more than a site has editions.
@@ -69,10 +70,8 @@ internal sealed partial class ArticleEditor(
         var decision = Decide(current, command);
         if (decision.Value?.Article.TranslationOf is not { } link)
             return decision;
-        var original = await store.FindAsync(link.Id, cancellation);
-        return original?.Article.RestrictedTo is null
-            ? decision
-            : Decide(current, command with { Original = original.Article, FormerPictures = original.FormerPictures });
+        var original = command.OriginalState ?? await store.FindAsync(link.Id, cancellation);
+        return original is null ? decision : Decide(current, command.WithOriginal(original));
     }
 
     /// <summary>Executes a command. If another writer is first, it is decided again on the newer article.</summary>
@@ -99,15 +98,26 @@ internal sealed partial class ArticleEditor(
         }
     }
 
-    /// <summary>Makes all changes of an article whose time has come.</summary>
-    public async Task ApplyDueAsync(StoredArticle stored, CancellationToken cancellation)
+    /// <summary>Makes all changes of an article whose time has come, and returns it.</summary>
+    /// <param name="stored">The article.</param>
+    /// <param name="clearUntil">See <see cref="ArticleCommand.ApplyDue.ClearUntil"/>.</param>
+    /// <param name="cancellation">Cancels the work.</param>
+    public async Task<StoredArticle> ApplyDueAsync(
+        StoredArticle stored,
+        DateTimeOffset clearUntil,
+        CancellationToken cancellation
+    )
     {
-        while (
-            stored.Due <= time.Now().ToUnixTimeMilliseconds()
-            && (await ExecuteAsync(stored.Id, new ArticleCommand.ApplyDue(), cancellation)).Value is var (before, after)
-            && !ReferenceEquals(before, after)
-        )
+        var command = new ArticleCommand.ApplyDue { ClearUntil = clearUntil };
+        while (stored.Due <= time.Now().ToUnixTimeMilliseconds())
+        {
+            if ((await ExecuteAsync(stored.Id, command, cancellation)).Value is not var (before, after))
+                break;
             stored = after;
+            if (ReferenceEquals(before, after))
+                break;
+        }
+        return stored;
     }
 
     /// <summary>Stores a decision, unannounced. Returns null if another writer was first.</summary>
@@ -188,6 +198,10 @@ internal sealed partial class ArticleEditor(
         }
     }
 
+    /// <summary>Announces a version if the bus takes it in time. Otherwise the sweep does.</summary>
+    public Task TryAnnounceAsync(StoredArticle saved, StoredArticle? before, CancellationToken cancellation) =>
+        AnnounceAsync(saved, before, AnnounceTimeout, cancellation);
+
     // The change is stored, so its sender must not be told of a failure. The sweep repeats the announcement.
     private async Task AnnounceAsync(
         StoredArticle saved,
@@ -196,6 +210,9 @@ internal sealed partial class ArticleEditor(
         CancellationToken cancellation
     )
     {
+        // Waiting for a broker that is known to be down would delay the next takedown.
+        if (connection?.IsConnected == false)
+            return;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(patience);
         try

@@ -9,11 +9,13 @@ internal static class ArticleEdits
     /// <summary>The article after the edit, or with a plan for it; the same object if nothing differs.</summary>
     public static Result<StoredArticle> Apply(StoredArticle current, ArticleEdit edit, DateTimeOffset now)
     {
+        var planId = ChoosePlanId(current, edit.Replaces, now);
+        current = ArticleSchedule.RemovePlan(current, edit.Replaces);
         var named = edit.Fields ?? [.. ArticleMerge.FindChanges(current.Article, edit.Article), ArticleMerge.Embargo];
         var embargo = named.Contains(ArticleMerge.Embargo) ? edit.Article.Embargo : current.Article.Embargo;
         var change = new PlannedChange
         {
-            Id = PlannedChange.CreateId(current, now),
+            Id = planId,
             Time = edit.Time ?? now,
             By = edit.By,
             Note = edit.Note,
@@ -43,6 +45,15 @@ internal static class ArticleEdits
         return embargo == current.Article.Embargo
             ? next
             : KeepByDesk(next, now).Change(next.Article with { Embargo = embargo }, edit.By, edit.Note);
+    }
+
+    // A plan keeps the id of the one that it replaces, so that repeating the edit makes no second plan. Mail follows
+    // the ids of applied plans, so such an id is not given again.
+    private static string ChoosePlanId(StoredArticle current, string? replaced, DateTimeOffset now)
+    {
+        var isApplied =
+            current.AppliedPlans?.Contains(replaced) == true && current.Plans.All(plan => plan.Id != replaced);
+        return replaced is null || isApplied ? PlannedChange.CreateId(current, now) : replaced;
     }
 
     /// <summary>Makes a change now: an edit, a plan that is due or a proposal that was taken.</summary>

@@ -90,7 +90,7 @@ internal static class ArticleSchedule
             );
 
     public static Result<StoredArticle> CancelPlan(StoredArticle current, string id) =>
-        FindPlan(current, id).Then<StoredArticle>(plan => RemovePlan(current, plan));
+        FindPlan(current, id).Then<StoredArticle>(plan => RemovePlan(current, plan.Id));
 
     /// <summary>Stops the plans that would undo an unplanned change, so that its maker can be told at once.</summary>
     /// <param name="before">The article before the change.</param>
@@ -124,7 +124,7 @@ internal static class ArticleSchedule
     /// The article after the first change whose time has come; the same object if there is none. Repeat it, so that
     /// each change is a version of its own.
     /// </summary>
-    public static StoredArticle ApplyDue(StoredArticle current, DateTimeOffset now)
+    public static StoredArticle ApplyDue(StoredArticle current, DateTimeOffset clearUntil, DateTimeOffset now)
     {
         if (!(current.Due <= now.ToUnixTimeMilliseconds()))
             return current;
@@ -136,16 +136,39 @@ internal static class ArticleSchedule
             plan.Fields is null ? FindConflict(plan, plan.From, current.Article) : null
         );
         next = next with { Plans = [.. next.Plans.Select(plan => plan with { Fields = plan.GetFields() })] };
-        return next.Plans.FirstOrDefault(plan => plan.Problem is null && plan.Time <= now) is { } due
-            ? ApplyPlan(next, due, now)
-            : next.Change(
-                next.Article,
-                null,
-                next.Article.Expires <= now ? "The right to publish expired"
-                    : next.Article.UnpublishAt <= now ? "Its time on the site ended"
-                    : "The embargo ended"
-            );
+        if (FindDuePlan(next, clearUntil, now) is { } due)
+            return ApplyPlan(next, due, now);
+        var article = next.Article;
+        if (article.Expires <= now && next.StatusBeforeOrder is null)
+            return next.Change(article, null, "The right to publish expired");
+        if (article.UnpublishAt <= now && article.Status == ArticleStatus.Published)
+            return next.Change(article, null, "Its time on the site ended");
+        return current.Due <= clearUntil.ToUnixTimeMilliseconds()
+            ? next.Change(article, null, "The embargo ended")
+            : current;
     }
+
+    // A takedown overtakes the plans that wait, unless one of them would undo it afterwards.
+    private static PlannedChange? FindDuePlan(StoredArticle current, DateTimeOffset clearUntil, DateTimeOffset now)
+    {
+        var overtaken = new HashSet<string>();
+        foreach (var plan in current.Plans.Where(plan => plan.Problem is null && plan.Time <= now))
+        {
+            var fields = plan.GetFields();
+            if (plan.Time <= clearUntil || (IsTakedown(plan, current.Article) && !overtaken.Overlaps(fields)))
+                return plan;
+            overtaken.UnionWith(fields);
+        }
+        return null;
+    }
+
+    private static bool IsTakedown(PlannedChange plan, Article article) =>
+        plan.GetFields() switch
+        {
+            var fields when fields.Contains(ArticleMerge.Status) => plan.To.Status == ArticleStatus.Withdrawn,
+            ["restrictedTo"] => RestrictionRules.TakesReaders(article, plan.To),
+            _ => false,
+        };
 
     private static StoredArticle ApplyPlan(StoredArticle current, PlannedChange plan, DateTimeOffset now)
     {
@@ -161,7 +184,7 @@ internal static class ArticleSchedule
             plan.From.Notes.Any(note.IsSameAs) ? note : note with { Time = plan.Time }
         );
         return ArticleEdits.ApplyChange(
-            RemovePlan(current, plan) with
+            RemovePlan(current, plan.Id) with
             {
                 AppliedPlans = [.. current.AppliedPlans?.TakeLast(MaxPlans) ?? [], plan.Id],
             },
@@ -193,7 +216,7 @@ internal static class ArticleSchedule
     /// <summary>The article with a plan, in place of one with the same id. It does not check their number.</summary>
     public static StoredArticle PutPlan(StoredArticle current, PlannedChange plan)
     {
-        var others = RemovePlan(current, plan).Plans.ToLookup(other => other.Problem is null);
+        var others = RemovePlan(current, plan.Id).Plans.ToLookup(other => other.Problem is null);
         return current with
         {
             Plans =
@@ -203,11 +226,14 @@ internal static class ArticleSchedule
         };
     }
 
-    private static StoredArticle RemovePlan(StoredArticle current, PlannedChange plan) =>
-        current with
-        {
-            Plans = [.. current.Plans.Where(other => other.Id != plan.Id)],
-        };
+    /// <summary>The article without a plan; the same object if it has none with this id.</summary>
+    public static StoredArticle RemovePlan(StoredArticle current, string? id) =>
+        current.Plans.Any(plan => plan.Id == id)
+            ? current with
+            {
+                Plans = [.. current.Plans.Where(other => other.Id != id)],
+            }
+            : current;
 
     /// <summary>The plan with an id, or status 404.</summary>
     public static Result<PlannedChange> FindPlan(StoredArticle current, string id) =>

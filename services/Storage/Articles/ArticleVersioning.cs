@@ -23,6 +23,9 @@ internal static class ArticleVersioning
         ArticleCommand? command = null
     )
     {
+        if (command is not null)
+            wanted = WaitingWriteRules.ApplyTakedowns(wanted, command, site, now);
+        wanted = TranslationHold.Follow(current, wanted, command);
         wanted = wanted with { Article = PlacedRecordings.AddUploads(wanted.Article, site.IsOwnUrl) };
         // No sender decides these, so their absence from a copy or an edit is no change.
         if (command is not ArticleCommand.FollowRecording)
@@ -35,7 +38,11 @@ internal static class ArticleVersioning
             {
                 Article = wanted.Article with { Status = ArticleStatus.Withdrawn, UnpublishAt = null },
             };
-        var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), now).Mask(now);
+        // An embargo that must not end yet is judged as in its last moment.
+        var releaseTime = KeepsEmbargo(current, wanted, command, now)
+            ? wanted.Article.Embargo!.Value.AddTicks(-1)
+            : now;
+        var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), releaseTime).Mask(releaseTime);
         string[] former = [.. current?.FormerPictures ?? [], .. command?.FormerPictures ?? []];
         var permitted = RestrictionRules.Apply(current?.Article, next.Article, command?.Original, former);
         next = next with { FormerPictures = RestrictionRules.ListFormerPictures(current, permitted) };
@@ -48,10 +55,36 @@ internal static class ArticleVersioning
             ),
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
-        next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), now);
+        next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), releaseTime);
+        next = TranslationHold.Record(current, next, command, now);
         if (current is null && command is ArticleCommand.Receive { Copy.Origin.IsFileImport: true })
             next = next with { IsFileImport = true };
         return NewerFields.Keep(current, ArticleTimelines.Record(current, next, now));
+    }
+
+    // Only a command that knows of all accepted writes ends an embargo by its time. A pin or an edit leaves that to the
+    // timer, because a postponement may be on its way.
+    private static bool KeepsEmbargo(
+        StoredArticle? current,
+        StoredArticle wanted,
+        ArticleCommand? command,
+        DateTimeOffset now
+    )
+    {
+        if (wanted.Article.Embargo is not { } end || end > now || current?.IsPublic == true)
+            return false;
+        var isStanding = current is { IsUnderEmbargo: true } && current.Article.Embargo == end;
+        var hasEarlierPlan = wanted.Plans.Any(plan => plan.Problem is null && plan.Time <= end);
+        var isWithOriginal =
+            command?.OriginalState is { IsUnderEmbargo: true } original && original.Article.Embargo <= end;
+        return command switch
+        {
+            ArticleCommand.ApplyDue due => isStanding && (end > due.ClearUntil || hasEarlierPlan),
+            ArticleCommand.Receive when isWithOriginal => true,
+            ArticleCommand.Receive(var copy) => (command.Waiting.HasAny() || hasEarlierPlan)
+                && (isStanding || end > copy.ReceivedAt),
+            _ => isStanding,
+        };
     }
 
     private static StoredArticle ChooseVersion(StoredArticle current, StoredArticle next, DateTimeOffset now)
@@ -134,7 +167,7 @@ internal static class ArticleVersioning
                 : article,
             FirstPublicVersion = isFirst ? article.Version : next.FirstPublicVersion ?? 1,
             // Readers of the export follow the time of storing, so an article counts as stored when its embargo ends.
-            StoredAt = next.StoredAt < article.Embargo ? now : next.StoredAt,
+            StoredAt = next.StoredAt < article.Embargo || !next.WasPublic ? now : next.StoredAt,
         };
     }
 

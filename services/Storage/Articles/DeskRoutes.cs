@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Storage.Copies;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -47,6 +48,7 @@ internal static class DeskRoutes
         article.MapGet("/versions/{version:int}", ArticleHistory.GetVersionAsync);
         article.MapGet("/diff", ArticleHistory.CompareAsync);
         routes.MapPost("/articles/{id:length(16)}/withdrawal", WithdrawalRepeat.AnnounceAsync);
+        routes.MapPost("/articles/copies", StoreCopyAsync);
         routes.MapGet("/articles/list", ArticleListing.ListAsync);
         routes.MapPost("/articles/previews", PreviewAsync);
         routes.MapPost(ArticleTimeline.Path, ArticleTimelines.ListAsync);
@@ -73,7 +75,7 @@ internal static class DeskRoutes
     /// <summary>The name of the article's state.</summary>
     public static string GetStateName(StoredArticle stored, DateTimeOffset now) =>
         stored.Article.Kill is not null ? ArticleStates.Killed
-        : stored.IsRecalled || stored.IsHeld(now) ? ArticleStates.Embargoed
+        : stored.IsUnderEmbargo || stored.IsHeld(now) ? ArticleStates.Embargoed
         : stored.Article.Status == ArticleStatus.Withdrawn ? ArticleStates.Withdrawn
         : ArticleStates.Published;
 
@@ -113,6 +115,7 @@ internal static class DeskRoutes
         if (!edited.Ok)
             return ToResult(edited.Problem);
         var (before, after) = edited.Value;
+        before = ArticleSchedule.RemovePlan(before, edit.Replaces);
         var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now(), edit.MergesPlans);
         return TypedResults.Ok(
             ToState(after, time.Now()) with
@@ -146,6 +149,16 @@ internal static class DeskRoutes
         return executed.Ok ? TypedResults.Ok(executed.Value) : ToResult(executed.Problem);
     }
 
+    // The way of a takedown that the bus has not delivered in time.
+    private static async Task<IResult> StoreCopyAsync(
+        ArticleReceived copy,
+        [FromServices] StoreArticle receiver,
+        CancellationToken cancellation
+    ) =>
+        await receiver.StoreDirectlyAsync(copy, cancellation) is { } receipt
+            ? TypedResults.Ok(receipt)
+            : ToResult(ExecuteOrder.Deferred);
+
     // Decides copies without storing them, so that Ingestion can tell their senders what accepting them means.
     private static async Task<ChangeReport[]> PreviewAsync(
         ArticleReceived[] copies,
@@ -170,6 +183,8 @@ internal static class DeskRoutes
             var changes = next is null
                 ? []
                 : RestrictionRules.Describe(current?.Article, next.Article, copy.Article).ToList();
+            if (next is not null && TranslationHold.Describe(copy.Article, next) is { } held)
+                changes.Add(held);
             if (
                 copy.Article is { SponsoredBy: null, TranslationOf: { } link }
                 && await editor.FindAsync(link.Id, cancellation) is { Article.SponsoredBy: not null }

@@ -10,10 +10,17 @@ internal sealed class ExecuteOrder(
     IArticleStore store,
     ArticleEditor editor,
     DuplicateResolver duplicates,
+    ReleaseGuard guard,
     IBus bus,
     TimeProvider time
 ) : IConsumer<ArticleOrdered>, IConsumer<EventBatch<ArticleOrdered>>
 {
+    /// <summary>The refusal of a write that must wait. Ingestion sends it again.</summary>
+    public static readonly Problem Deferred = new(
+        "Other changes of this article may be on their way to the store. Try again in a moment.",
+        StatusCodes.Status503ServiceUnavailable
+    );
+
     // An order may overtake the event that brings its article.
     private static readonly TimeSpan LookupInterval = TimeSpan.FromMilliseconds(50);
 
@@ -49,6 +56,12 @@ internal sealed class ExecuteOrder(
     )
     {
         var order = command.Ordered;
+        if (order.Revive)
+        {
+            if (await guard.TryPrepareAsync(command, current, cancellation) is not { } revival)
+                return Deferred;
+            command = revival;
+        }
         // Copies of a killed article must find it for ever, so its keys are claimed before it is gone.
         if (order.Kill is not null)
             await duplicates.KeepKeysAsync(current, cancellation);

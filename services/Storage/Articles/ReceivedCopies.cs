@@ -15,6 +15,7 @@ internal static class ReceivedCopies
             StoredAt = now,
             Newest = CopyStamp.FromCopy(received, isFirst: true),
             Names = received.Article.Names,
+            ReadersStated = received.Article.RestrictedTo is null ? null : received.ReceivedAt,
             Rank = SourceRank.FromCopy(received).Kept,
             FirstPublicVersion = 0,
             IsFromSource = received.Origin?.By is null,
@@ -45,6 +46,7 @@ internal static class ReceivedCopies
         DateTimeOffset now
     )
     {
+        stored = RestrictionRules.ApplyOvertaken(stored, received, GetSender(received));
         var current = FutureStamps.Rewind(stored, received, now);
         var isDesk = received.Origin is { IsDesk: true };
         if (
@@ -54,8 +56,10 @@ internal static class ReceivedCopies
         )
             return stored;
         received = OpenOrders.AssignTime(received, current);
+        // A kill may overtake a copy, which is then the text that a revival brings back.
+        var isOvertaken = received.Article.Id == current.ShownId && received.ReceivedAt < current.KillOrdered;
         var next =
-            current.Article.Kill is not null || (current.IsKeptByDesk && !isDesk)
+            (current.Article.Kill is not null && !isOvertaken) || (current.IsKeptByDesk && !isDesk)
                 ? KeepBeside(current, received, site, now)
             : received.Article.Id == current.ShownId ? ApplyShownCopy(current, received, now)
             : CopyRules.ApplyCopy(current, received, now);
@@ -71,7 +75,7 @@ internal static class ReceivedCopies
         return next?.Change(next.Article, GetSender(received), received.Origin?.Note) ?? stored;
     }
 
-    /// <summary>The article with the content of a newer copy. Id, URLs, pin, notes and first date are kept.</summary>
+    /// <summary>The article with the content of a newer copy. Id, URLs, orders, notes and first date are kept.</summary>
     public static Article ReplaceContent(StoredArticle stored, Article received)
     {
         var current = stored.Article;
@@ -85,6 +89,7 @@ internal static class ReceivedCopies
                     ? received.FirstPublished
                     : current.FirstPublished,
             FormerUrls = current.FormerUrls,
+            Kill = current.Kill,
             Pin = current.Pin,
             PinnedUntil = current.PinnedUntil,
             Notes = [.. current.Notes, .. received.Notes.Where(note => !current.Notes.Any(note.IsSameAs))],
@@ -152,6 +157,8 @@ internal static class ReceivedCopies
         updated = updated with { Newest = copy, Names = CopyRules.MergeNames(current.Names, article.Names) };
         if (isWithdrawal)
             return Withdraw(updated, copy, isDesk);
+        if (article.RestrictedTo is not null)
+            updated = updated with { ReadersStated = received.ReceivedAt };
 
         var expires = isDesk ? current.Article.Expires : article.Expires;
         var content = ReplaceContent(current, article) with { Expires = expires };

@@ -92,6 +92,35 @@ internal static class RestrictionRules
             : command.From.Except(command.To).Any();
     }
 
+    /// <summary>Whether a change restricts an article so that some readers lose their access.</summary>
+    public static bool TakesReaders(Article before, Article after) =>
+        CreateCommand(before, after) is { To: [_, ..] } command && IsNarrowing(command);
+
+    /// <summary>Whether newer copies that name no readers have overtaken this restricted one.</summary>
+    public static bool IsOvertaken(StoredArticle stored, ArticleReceived copy) =>
+        copy.Article.RestrictedTo is [_, ..]
+        && stored.Article.RestrictedTo is null
+        && copy.Article.Id == stored.ShownId
+        && copy.ReceivedAt < stored.Newest.ReceivedAt
+        && !(stored.ReadersStated >= copy.ReceivedAt)
+        && (!stored.IsKeptByDesk || copy.Origin is { IsDesk: true });
+
+    /// <summary>Applies the restriction of such a copy, which the newer ones would have kept.</summary>
+    public static StoredArticle ApplyOvertaken(StoredArticle stored, ArticleReceived copy, string by) =>
+        IsOvertaken(stored, copy)
+            ? stored.Change(
+                stored.Article with
+                {
+                    RestrictedTo = copy.Article.RestrictedTo,
+                },
+                by,
+                copy.Origin?.Note
+            ) with
+            {
+                ReadersStated = copy.ReceivedAt,
+            }
+            : stored;
+
     /// <summary>The copy with the known tiers in place of an implied restriction, which cannot name any.</summary>
     public static ArticleReceived KeepTiers(ArticleReceived copy, Article? current, Article? original)
     {

@@ -10,6 +10,7 @@ internal sealed class StoreArticle(
     ArticleEditor editor,
     DuplicateResolver duplicates,
     StoryLinker storyLinker,
+    ReleaseGuard guard,
     ArticleAnnouncer announcer,
     IBus bus
 ) : IConsumer<ArticleReceived>, IConsumer<EventBatch<ArticleReceived>>
@@ -67,6 +68,15 @@ internal sealed class StoreArticle(
         await allStored;
     }
 
+    /// <summary>Stores a copy that has come over HTTP. Returns its receipt, or null if it must wait.</summary>
+    public async Task<ArticleStored?> StoreDirectlyAsync(ArticleReceived received, CancellationToken cancellation)
+    {
+        if (await StoreAsync(received, cancellation) is not { } stored)
+            return null;
+        await editor.TryAnnounceAsync(stored.Article, stored.Before, cancellation);
+        return CreateReceipt(received, stored);
+    }
+
     private static ArticleStored CreateReceipt(ArticleReceived received, StoreResult stored) =>
         stored.Article.ToReceipt() with
         {
@@ -75,6 +85,7 @@ internal sealed class StoreArticle(
             Conflict = stored.Conflict,
         };
 
+    // Null if the copy must wait. It gets no receipt then, so Ingestion sends it again.
     private async Task<StoreResult?> StoreAsync(ArticleReceived received, CancellationToken cancellation)
     {
         var signature = new Lazy<TextSignature>(() => TextSignature.FromArticle(received.Article));
@@ -84,8 +95,9 @@ internal sealed class StoreArticle(
             var (current, conflict) = known is null
                 ? await duplicates.FindExistingAsync(received, signature, cancellation)
                 : (known, null);
+            if (await PrepareAsync(received, current, cancellation) is not { } command)
+                return null;
             // A copy is refused if its article has left the sections of the sender's key since it was accepted.
-            var command = new ArticleCommand.Receive(received);
             var decision = await editor.DecideAsync(current, command, cancellation);
             var next = decision.Value ?? current!;
             // The process that stored this version may have stopped before it linked the story.
@@ -137,6 +149,24 @@ internal sealed class StoreArticle(
                 current
             );
         }
+    }
+
+    private async Task<ArticleCommand.Receive?> PrepareAsync(
+        ArticleReceived received,
+        StoredArticle? current,
+        CancellationToken cancellation
+    )
+    {
+        if (await guard.TryPrepareAsync(received, current, cancellation) is { } prepared)
+            return WaitingWriteRules.AwaitsRevival(received, prepared.Waiting) ? null : prepared;
+        // Ingestion does not say what else it has accepted, so only a copy that hides a text goes ahead.
+        var command = new ArticleCommand.Receive(received);
+        if (current is null || (await editor.DecideAsync(current, command, cancellation)).Value is not { } next)
+            return null;
+        var isTakedown =
+            !next.IsPublic || (current.IsPublic && RestrictionRules.TakesReaders(current.Article, next.Article));
+        var isPlan = current.IsPublic && next.Article.Version == current.Article.Version;
+        return isTakedown || isPlan ? command : null;
     }
 
     // Stores copies that no longer match the article as articles of their own. A copy that already exists was stored by

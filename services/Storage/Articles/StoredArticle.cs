@@ -52,6 +52,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>Time of the last release from review that came with an edit.</summary>
     public DateTimeOffset? EditedInReview { get; init; }
 
+    /// <summary>Time of acceptance of the last shown copy that named its readers, or made the article free.</summary>
+    public DateTimeOffset? ReadersStated { get; init; }
+
     /// <summary>Time of the last order to kill or revive the article.</summary>
     public DateTimeOffset? KillOrdered { get; init; }
 
@@ -63,6 +66,9 @@ internal sealed record StoredArticle : ExtensibleRecord
 
     /// <summary>Whether an embargo hides an article that was public. It is stored as withdrawn meanwhile.</summary>
     public bool IsRecalled { get; init; }
+
+    /// <summary>Its latest postponement or stop; null while it is public.</summary>
+    public ArticleHold? Hold { get; init; }
 
     /// <summary>Whether it waited for an embargo, whose end is then its date whatever its source says.</summary>
     public bool IsScheduled { get; init; }
@@ -127,9 +133,7 @@ internal sealed record StoredArticle : ExtensibleRecord
         new[]
         {
             Article.PinnedUntil,
-            IsRecalled || (Article is { Status: ArticleStatus.Published, Kill: null } && StoredAt < Article.Embargo)
-                ? Article.Embargo
-                : null,
+            IsUnderEmbargo ? Article.Embargo : null,
             StatusBeforeOrder is null ? Article.Expires : null,
             Article.Status == ArticleStatus.Published ? Article.UnpublishAt : null,
             Plans.Where(plan => plan.Problem is null).Min(plan => (DateTimeOffset?)plan.Time),
@@ -166,6 +170,14 @@ internal sealed record StoredArticle : ExtensibleRecord
 
     /// <summary>Whether readers get this version.</summary>
     internal bool IsPublic => WasPublic && !IsRecalled && Article is { Status: ArticleStatus.Published, Kill: null };
+
+    /// <summary>Whether it waits for Storage to end its embargo, which may be after that time.</summary>
+    internal bool IsUnderEmbargo =>
+        IsRecalled
+        || (
+            Article is { Status: ArticleStatus.Published, Kill: null, Embargo: { } end }
+            && (StoredAt < end || !WasPublic)
+        );
 
     /// <summary>Whether a change that was made to a version still fits this one.</summary>
     internal bool HasContentOf(int version) =>

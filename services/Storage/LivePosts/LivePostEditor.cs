@@ -22,7 +22,7 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
         CancellationToken cancellation
     )
     {
-        if (await articles.FindAsync(articleId, cancellation) is not { Article: var article })
+        if (await articles.FindAsync(articleId, cancellation) is not { Article: var article } stored)
             return new Problem($"There is no article {articleId}.", StatusCodes.Status404NotFound);
         while (true)
         {
@@ -35,6 +35,8 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
                     $"The live blog has {LivePostRules.MaxPosts:N0} posts. End it and begin a new one.",
                     StatusCodes.Status409Conflict
                 ).WithCode("live.full");
+            if (current is null && edit.MayCreate && stored.IsUnderEmbargo && article.Embargo <= time.Now())
+                return ExecuteOrder.Deferred;
             var decision = LivePostRules.Apply(article, postId, current, edit, time.Now());
             if (!decision.Ok)
                 return decision.Problem;

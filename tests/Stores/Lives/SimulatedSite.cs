@@ -18,6 +18,7 @@ using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Copies;
+using Broadsheet.Tests.Stores.Storage;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -95,15 +96,25 @@ internal sealed class SimulatedSite : IAsyncDisposable
         var announcer = new ArticleAnnouncer(store, bus);
         Editor = new ArticleEditor(store, announcer, bus, SiteOptions, Time, NullLogger<ArticleEditor>.Instance);
         var duplicates = new DuplicateResolver(store, Editor, options, Time);
+        var guard = StorageServices.CreateIdleGuard(store, Editor, Time);
         Receiver = new StoreArticle(
             Editor,
             duplicates,
             new StoryLinker(store, Editor, announcer, options, Time),
+            guard,
             announcer,
             bus
         );
-        Orders = new ExecuteOrder(store, Editor, duplicates, bus, Time);
-        sweep = new AnnouncementSweep(store, announcer, Editor, options, Time, NullLogger<AnnouncementSweep>.Instance);
+        Orders = new ExecuteOrder(store, Editor, duplicates, guard, bus, Time);
+        sweep = new AnnouncementSweep(
+            store,
+            announcer,
+            Editor,
+            guard,
+            options,
+            Time,
+            NullLogger<AnnouncementSweep>.Instance
+        );
     }
 
     /// <summary>Runs an action during which publishing may fail. What it stored before that stays.</summary>

@@ -6,6 +6,7 @@ using Broadsheet.Storage.Copies;
 using MassTransit;
 using MassTransit.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Tests.Stores.Storage;
@@ -27,11 +28,23 @@ internal static class StorageServices
             .AddSingleton<StoreArticle>()
             .AddSingleton<ExecuteOrder>()
             .AddSingleton<ArticleEditor>()
+            .AddSingleton(provider => CreateIdleGuard(store, provider.GetRequiredService<ArticleEditor>(), time))
             .AddMassTransitTestHarness(TextWriter.Null)
             .BuildServiceProvider();
         await services.GetRequiredService<ITestHarness>().Start();
         return services;
     }
+
+    /// <summary>A guard whose Ingestion has no writes waiting.</summary>
+    public static ReleaseGuard CreateIdleGuard(IArticleStore store, ArticleEditor editor, TimeProvider time) =>
+        new(
+            (_, _) => Task.FromResult(WaitingWrites.None),
+            store,
+            editor,
+            Options.Create(new StorageOptions()),
+            time,
+            NullLogger<ReleaseGuard>.Instance
+        );
 
     /// <summary>Gives a batch to Storage's consumer, and returns the published receipt of each article.</summary>
     public static async Task<IReadOnlyList<ArticleStored>> ReceiveAsync(

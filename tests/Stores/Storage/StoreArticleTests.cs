@@ -91,6 +91,7 @@ public abstract class StoreArticleTests : IAsyncLifetime
             Store,
             services.GetRequiredService<ArticleAnnouncer>(),
             services.GetRequiredService<ArticleEditor>(),
+            services.GetRequiredService<ReleaseGuard>(),
             Options.Create(new StorageOptions()),
             time,
             NullLogger<AnnouncementSweep>.Instance

@@ -141,12 +141,20 @@ public static class SiteMetrics
     public static Gauge<int> CdnFailing { get; } =
         Meter.CreateGauge<int>("broadsheet.cdn.failing", "{cdn}", "Whether purges of the CDN fail or are late.");
 
-    /// <summary>Whether all queues of this process are connected: 1 or 0.</summary>
+    /// <summary>The longest wait of an embargo or a plan that is past its time; 0 if there is none.</summary>
+    public static Gauge<double> ReleaseWait { get; } =
+        Meter.CreateGauge<double>(
+            "broadsheet.release.wait",
+            "s",
+            "Time for which a scheduled story has been held back, because it may have been changed."
+        );
+
+    /// <summary>Whether all queues of this process are connected and the broker delivers: 1 or 0.</summary>
     public static Gauge<int> BusConnected { get; } =
         Meter.CreateGauge<int>(
             "broadsheet.bus.connected",
             "{connection}",
-            "Whether the process is connected to the broker."
+            "Whether the process is connected to a broker that delivers."
         );
 
     /// <summary>Whether Search can answer from its engine: 1 or 0.</summary>

@@ -1,0 +1,127 @@
+using Broadsheet.Contracts;
+using Broadsheet.Storage.Articles;
+using Xunit;
+
+namespace Broadsheet.Tests.Unit.Storage.Releases;
+
+/// <summary>
+/// An article as the sender of its writes expects it. It knows only what was accepted, and nothing of the delivery.
+/// </summary>
+internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? original, bool isDesk)
+{
+    private readonly List<Article> copies = [];
+    private bool isKilled;
+    private bool isRestricted;
+    private bool wasPublic;
+    private bool hasPlans;
+
+    public string Id => id;
+
+    private DateTimeOffset Now => site.Time.GetUtcNow();
+
+    private bool IsWithdrawn => copies is [.., { Status: ArticleStatus.Withdrawn }];
+
+    public void Post(int? embargoSeconds, string[]? restrictedTo)
+    {
+        // The API rejects a text for a killed article, and holds a translation of an unknown one for review.
+        if (isKilled || original?.copies is [])
+            return;
+        // A copy under embargo is only a plan of a public article, which the next copy may replace.
+        var mayBePlan = embargoSeconds is not null && (wasPublic || copies.Exists(copy => !(copy.Embargo > Now)));
+        Accept(article =>
+            article with
+            {
+                Embargo = embargoSeconds is { } seconds ? Now.AddSeconds(seconds) : null,
+                RestrictedTo = restrictedTo,
+                TranslationOf = original is null ? null : new OriginalLink { Id = original.Id, Version = 1 },
+            }
+        );
+        if (restrictedTo is [])
+            isRestricted = false;
+        else if (restrictedTo is not null && !mayBePlan)
+            isRestricted = true;
+    }
+
+    public void Withdraw()
+    {
+        if (!isKilled && copies is not [])
+            Accept(article => article with { Status = ArticleStatus.Withdrawn });
+    }
+
+    public void SetKill(bool kills)
+    {
+        if (copies is [] || isKilled == kills)
+            return;
+        site.Order(id, order => kills ? order with { Kill = new KillNotice() } : order with { Revive = true });
+        isKilled = kills;
+    }
+
+    public void Pin()
+    {
+        if (copies is not [])
+            site.Order(id, order => order with { Pin = new PinOrder { Place = 1 } });
+    }
+
+    /// <summary>Schedules a headline. Ingestion passes an edit on only after the article's other writes.</summary>
+    public async Task PlanAsync()
+    {
+        if (!isDesk || copies is [] || site.Waiting.Exists(write => ReleaseSite.GetArticleId(write) == id))
+            return;
+        var headline = $"Plan of {Now.ToUnixTimeMilliseconds()}";
+        var planned = await site.EditAsync(
+            id,
+            "headline",
+            article => article with { Headline = headline },
+            Now.AddSeconds(10)
+        );
+        hasPlans |= planned.Ok;
+    }
+
+    /// <summary>Fails if a version gives readers a text that an accepted write forbids, and that they did not have.</summary>
+    public void Check(StoredArticle next, StoredArticle? before)
+    {
+        var isFree = next.Article.RestrictedTo is null;
+        var wasShown =
+            before is { IsPublic: true }
+            && before.Article.Headline == next.Article.Headline
+            && (!isFree || before.Article.RestrictedTo is null);
+        if (!next.IsPublic || wasShown)
+            return;
+        var shown = copies.Find(copy => copy.Headline == next.Article.Headline);
+        // A restriction goes ahead while Ingestion is down, with the teaser of its own text.
+        var takesReaders = site.IsIngestionDown && !isFree && before is { IsPublic: true, Article.RestrictedTo: null };
+        Assert.False(isKilled && !takesReaders, "A killed text came out.");
+        Assert.False(IsWithdrawn && !takesReaders, "A withdrawn text came out.");
+        Assert.False(isRestricted && isFree, "A restricted text came out for all.");
+        Assert.False(shown?.Embargo > Now, "A text came out before its embargo.");
+        // The correction of a public article need not wait for a later one under embargo.
+        if ((!wasPublic || shown?.Embargo is not null) && !takesReaders)
+            Assert.False(copies[^1].Embargo > Now, "A postponed text came out.");
+        if (original is not null && !wasPublic)
+        {
+            Assert.False(original.isKilled, "The translation of a killed article came out.");
+            var isEarly = !original.wasPublic && original.copies[^1].Embargo > Now && shown is { Embargo: null };
+            Assert.False(isEarly, "A translation came out before its original.");
+        }
+        wasPublic = true;
+    }
+
+    /// <summary>Fails if the article is not as expected once all writes have arrived and all embargoes have ended.</summary>
+    public async Task CheckEndAsync()
+    {
+        if (copies is [])
+            return;
+        var stored = (await site.FindAsync(id))!;
+        if (isKilled || IsWithdrawn)
+            Assert.False(stored.IsPublic);
+        // A translation stays off the site if its original was stopped at some time.
+        else if (original is null)
+            Assert.True(stored.IsPublic, "The article never came out.");
+        if (stored.IsPublic && isRestricted)
+            Assert.NotNull(stored.Article.RestrictedTo);
+        if (stored.IsPublic && !hasPlans)
+            Assert.Equal(copies[^1].Headline, stored.Article.Headline);
+    }
+
+    private void Accept(Func<Article, Article> change) => copies.Add(site.Accept(id, change, isDesk).Article);
+}
