@@ -53,7 +53,8 @@ internal static class IntakeRegistration
             services.GetRequiredService<ReviewRetention>().RecordMetricsAsync(cancellation)
         );
         builder.Services.AddJob<ReceiptRetention>();
-        builder.Services.AddJob<DirectKills>();
+        builder.Services.AddJob<OverdueHolds>();
+        builder.Services.AddSingleton<ReceiptRecorder>().AddJob<DirectTakedowns>();
         builder.Services.AddDocuments(ServiceOptions.IngestionName, LatePictures.Schema);
         builder.Services.AddJob<LatePictureSender>();
         builder.Services.AddHostedService<SampleLoader>();
@@ -76,6 +77,7 @@ internal static class IntakeRegistration
     /// <summary>Maps the endpoints for articles, live posts, saved pages and pictures.</summary>
     public static void MapIntake(this IEndpointRouteBuilder routes)
     {
+        routes.MapWaitingWrites();
         routes.GetApi().ExplainItemsInReview();
         var articles = routes.GetApi(SectionReach.Article);
         articles.MapReview();

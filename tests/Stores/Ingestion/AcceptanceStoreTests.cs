@@ -62,6 +62,31 @@ public abstract class AcceptanceStoreTests
         };
 
     [Fact]
+    public async Task The_writes_of_some_articles_and_the_takedowns_are_listed_in_their_order()
+    {
+        var inHand = Acceptance(second: 0);
+        var copy = Acceptance(second: 1);
+        var other = Acceptance("bbbbbbbbbbbbbbbb", second: 2) with { IsTakedown = true };
+        var kill = Acceptance(second: 3) with { Article = null, IsTakedown = true };
+        kill = kill with
+        {
+            Order = new ArticleOrdered
+            {
+                ReceiptId = kill.Id,
+                OrderedAt = kill.ReceivedAt,
+                ArticleId = copy.ArticleId,
+                Kill = new(),
+            },
+        };
+        await Store.AddAsync([kill, other, copy, inHand], none);
+
+        var waiting = await Store.ListWaitingAsync([copy.ArticleId, "cccccccccccccccc"], [inHand.Id], none);
+        Assert.Equal([copy.Id, kill.Id], waiting.Select(one => one.Id));
+        Assert.Equal([other.Id, kill.Id], (await Store.ListTakedownsAsync(Guid.Empty, 9, none)).Select(one => one.Id));
+        Assert.Equal(kill.Id, Assert.Single(await Store.ListTakedownsAsync(other.Id, 9, none)).Id);
+    }
+
+    [Fact]
     public async Task The_backlog_tells_how_many_articles_wait_and_since_when()
     {
         Assert.Equal(new Backlog(0, null), await Store.GetBacklogAsync(none));

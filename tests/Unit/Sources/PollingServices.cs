@@ -71,9 +71,9 @@ internal sealed class PollingServices : IDisposable
             Reviews,
             new(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema)),
             finder,
-            new(storage, Acceptances, outbox, time),
+            new(storage, Acceptances, outbox),
             new(null!, null!, null!),
-            new(Acceptances, Reviews, null!),
+            new(Acceptances, Reviews, null!, time),
             time
         );
         Poller = new FeedPoller(

@@ -47,6 +47,23 @@ internal sealed record Acceptance
     /// <summary>W3C trace context of the request. The trace continues through all services.</summary>
     public string? TraceParent { get; init; }
 
+    /// <summary>
+    /// True if it may take a text from readers, or ends a kill. <see cref="DirectTakedowns"/> looks for these.
+    /// </summary>
+    public bool? IsTakedown { get; init; }
+
+    /// <summary>The event for an article.</summary>
+    internal ArticleReceived ToEvent() =>
+        new()
+        {
+            ReceiptId = Id,
+            ReceivedAt = ReceivedAt,
+            Article = Article!,
+            Pin = Pin,
+            Rank = Rank,
+            Origin = Origin,
+        };
+
     /// <summary>Id of the article that was sent or that the order is about.</summary>
     internal string ArticleId => Order?.ArticleId ?? Article!.Id;
 }

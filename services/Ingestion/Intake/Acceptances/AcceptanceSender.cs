@@ -65,7 +65,7 @@ internal sealed partial class AcceptanceSender(IAcceptanceStore store, IBus bus,
                 cancellation =>
                     Task.WhenAll(
                         bus.PublishEventsAsync(
-                            [.. acceptances.Where(acceptance => acceptance.Order is null).Select(ToEvent)],
+                            [.. acceptances.Where(acceptance => acceptance.Order is null).Select(one => one.ToEvent())],
                             received => received.Article.Body.Length,
                             cancellation
                         ),
@@ -92,7 +92,7 @@ internal sealed partial class AcceptanceSender(IAcceptanceStore store, IBus bus,
             cancellation =>
                 acceptance.Order is { } order
                     ? bus.PublishCancellableAsync(order, cancellation)
-                    : bus.PublishCancellableAsync(ToEvent(acceptance), cancellation),
+                    : bus.PublishCancellableAsync(acceptance.ToEvent(), cancellation),
             stopping
         );
     }
@@ -132,17 +132,6 @@ internal sealed partial class AcceptanceSender(IAcceptanceStore store, IBus bus,
             Log.NotSent(logger, acceptances.Count, acceptances[0].ArticleId, exception);
         }
     }
-
-    private static ArticleReceived ToEvent(Acceptance acceptance) =>
-        new()
-        {
-            ReceiptId = acceptance.Id,
-            ReceivedAt = acceptance.ReceivedAt,
-            Article = acceptance.Article!,
-            Pin = acceptance.Pin,
-            Rank = acceptance.Rank,
-            Origin = acceptance.Origin,
-        };
 
     private sealed record SendAttempt(DateTimeOffset Next, TimeSpan Pause);
 

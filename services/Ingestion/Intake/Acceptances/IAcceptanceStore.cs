@@ -18,6 +18,16 @@ internal interface IAcceptanceStore
     /// </summary>
     Task<IReadOnlyList<Acceptance>> ListWaitingAsync(Guid after, int limit, CancellationToken cancellation);
 
+    /// <summary>The unconfirmed acceptances of some articles, in the order of their ids.</summary>
+    Task<IReadOnlyList<Acceptance>> ListWaitingAsync(
+        IReadOnlyList<string> articleIds,
+        IReadOnlyList<Guid> except,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Unconfirmed takedowns with a higher id, in the order of their ids. Reads no other acceptances.</summary>
+    Task<IReadOnlyList<Acceptance>> ListTakedownsAsync(Guid after, int limit, CancellationToken cancellation);
+
     /// <summary>Returns the ids that belong to unconfirmed acceptances.</summary>
     Task<IReadOnlySet<Guid>> FilterWaitingAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellation);
 

@@ -30,7 +30,15 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
             .GetCollection<Acceptance>("acceptances")
             .WithIndexes(
                 new("{ 'article._id': 1 }"),
-                new("{ 'order.articleId': 1 }", new CreateIndexOptions<Acceptance> { Name = "orders", Sparse = true })
+                new("{ 'order.articleId': 1 }", new CreateIndexOptions<Acceptance> { Name = "orders", Sparse = true }),
+                new(
+                    "{ isTakedown: 1, _id: 1 }",
+                    new CreateIndexOptions<Acceptance>
+                    {
+                        Name = "takedowns",
+                        PartialFilterExpression = new BsonDocument("isTakedown", true),
+                    }
+                )
             );
         receipts = database
             .GetCollection<Row>("receipts")
@@ -159,6 +167,39 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
             .SortBy(acceptance => acceptance.Id)
             .Limit(limit)
             .ToListAsync(cancellation);
+
+    // Sorted here, because MongoDB might walk the whole backlog by id to save itself the sort.
+    public async Task<IReadOnlyList<Acceptance>> ListWaitingAsync(
+        IReadOnlyList<string> articleIds,
+        IReadOnlyList<Guid> except,
+        CancellationToken cancellation
+    )
+    {
+        var filter = Builders<Acceptance>.Filter;
+        var ofArticles = new BsonDocument("$in", new BsonArray(articleIds));
+        var isWanted = filter.Or(
+            new BsonDocument("article._id", ofArticles),
+            new BsonDocument("order.articleId", ofArticles)
+        );
+        var found = await acceptances
+            .Find(isWanted & filter.Nin(acceptance => acceptance.Id, except))
+            .ToListAsync(cancellation);
+        return [.. found.OrderBy(acceptance => acceptance.Id)];
+    }
+
+    public async Task<IReadOnlyList<Acceptance>> ListTakedownsAsync(
+        Guid after,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        var filter = Builders<Acceptance>.Filter;
+        return await acceptances
+            .Find(filter.Eq(acceptance => acceptance.IsTakedown, true) & filter.Gt(acceptance => acceptance.Id, after))
+            .SortBy(acceptance => acceptance.Id)
+            .Limit(limit)
+            .ToListAsync(cancellation);
+    }
 
     public async Task<IReadOnlySet<Guid>> FilterWaitingAsync(
         IReadOnlyCollection<Guid> ids,

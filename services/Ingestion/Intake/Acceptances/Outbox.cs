@@ -70,6 +70,7 @@ internal sealed partial class Outbox(
                     Id = order.ReceiptId,
                     ReceivedAt = order.OrderedAt,
                     Order = order,
+                    IsTakedown = order.Pin is null ? true : null,
                     TraceParent = Activity.Current?.Id,
                 },
             ],
@@ -109,6 +110,7 @@ internal sealed partial class Outbox(
     )
     {
         acceptances = await PendingOriginals.RestrictTranslationsAsync(acceptances, store, cancellation);
+        acceptances = await MarkTakedownsAsync(acceptances, cancellation);
         await store.AddAsync(acceptances, cancellation);
         foreach (var acceptance in acceptances)
         {
@@ -123,22 +125,46 @@ internal sealed partial class Outbox(
         }
     }
 
+    // The first copy of an article takes nothing from readers by being restricted.
+    private async Task<IReadOnlyList<Acceptance>> MarkTakedownsAsync(
+        IReadOnlyList<Acceptance> acceptances,
+        CancellationToken cancellation
+    )
+    {
+        var limited = acceptances.Where(IsLimited).Select(acceptance => acceptance.ArticleId).ToList();
+        var known = limited is [] ? [] : await store.FindAllAsync(limited, cancellation);
+        var knownIds = known.OfType<ReceiptState>().Select(receipt => receipt.Id).ToHashSet();
+        return [.. acceptances.Select(one => IsTakedown(one) ? one with { IsTakedown = true } : one)];
+
+        bool IsTakedown(Acceptance acceptance) =>
+            acceptance.Article?.Status == ArticleStatus.Withdrawn
+            || (IsLimited(acceptance) && knownIds.Contains(acceptance.ArticleId));
+
+        static bool IsLimited(Acceptance acceptance) =>
+            acceptance.Article?.RestrictedTo is [_, ..]
+            || acceptance.Article?.Expires <= acceptance.ReceivedAt
+            || acceptance.Article?.UnpublishAt <= acceptance.ReceivedAt;
+    }
+
     // Puts an article with pictures into its queue, and returns false for others. If the queue is full, the sweep finds
     // the article later.
     private bool HoldForPictures(Acceptance acceptance)
     {
-        if (acceptance.Article is not { } article || !PictureAttacher.NeedsPictures(article))
-            return false;
-        // An import has stored or reported each picture, and may have been told not to download any.
-        if (article.ImportedVersion is not null && acceptance.Origin?.Edit is null)
+        if (!NeedsPictures(acceptance))
             return false;
         if (
             queuedIds.TryAdd(acceptance.Id, true)
-            && !pictureQueue.TryAdd(PictureImporter.GetParty(article.Source), acceptance)
+            && !pictureQueue.TryAdd(PictureImporter.GetParty(acceptance.Article!.Source), acceptance)
         )
             queuedIds.TryRemove(acceptance.Id, out _);
         return true;
     }
+
+    // An import has stored or reported each picture, and may have been told not to download any.
+    private static bool NeedsPictures(Acceptance acceptance) =>
+        acceptance.Article is { } article
+        && PictureAttacher.NeedsPictures(article)
+        && (article.ImportedVersion is null || acceptance.Origin?.Edit is not null);
 
     public bool IsIdle => timer.IsWaiting && queuedIds.IsEmpty && overflowIds.IsEmpty;
 
@@ -206,29 +232,44 @@ internal sealed partial class Outbox(
         Parallel.ForEachAsync(
             pictureQueue.ReadAllAsync(stopping),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = stopping },
-            SendWithPicturesAsync
+            SendQueuedAsync
         );
 
-    private async ValueTask SendWithPicturesAsync(Acceptance acceptance, CancellationToken stopping)
+    private async ValueTask SendQueuedAsync(Acceptance acceptance, CancellationToken stopping)
     {
         try
         {
-            var illustrated = await pictures.AttachPicturesAsync(acceptance.Article!, stopping);
-            // Storage is probably restarting. The sweep tries again, so that the article does not lose its pictures.
-            if (illustrated.ShouldRetry && MayStillWait(acceptance))
-                return;
-            await latePictures.RecordMissingAsync(acceptance.Fingerprint, illustrated, stopping);
-            var late = illustrated.PendingPictures is null
-                ? null
-                : await latePictures.RecordAsync(acceptance, illustrated.Article, stopping);
-            await sender.SendAsync(acceptance with { Article = illustrated.Article }, stopping);
-            if (late is not null)
-                _ = latePictures.FollowAsync(late, illustrated.PendingPictures!, stopping);
+            await SendWithPicturesAsync(acceptance, sender.SendAsync, stopping);
         }
         finally
         {
             queuedIds.TryRemove(acceptance.Id, out _);
         }
+    }
+
+    /// <summary>Attaches the pictures that arrive in time, and hands the article to <paramref name="send"/>.</summary>
+    public async Task SendWithPicturesAsync(
+        Acceptance acceptance,
+        Func<Acceptance, CancellationToken, ValueTask> send,
+        CancellationToken stopping
+    )
+    {
+        if (!NeedsPictures(acceptance))
+        {
+            await send(acceptance, stopping);
+            return;
+        }
+        var illustrated = await pictures.AttachPicturesAsync(acceptance.Article!, stopping);
+        // Storage is probably restarting. The sweep tries again, so that the article does not lose its pictures.
+        if (illustrated.ShouldRetry && MayStillWait(acceptance))
+            return;
+        await latePictures.RecordMissingAsync(acceptance.Fingerprint, illustrated, stopping);
+        var late = illustrated.PendingPictures is null
+            ? null
+            : await latePictures.RecordAsync(acceptance, illustrated.Article, stopping);
+        await send(acceptance with { Article = illustrated.Article }, stopping);
+        if (late is not null)
+            _ = latePictures.FollowAsync(late, illustrated.PendingPictures!, stopping);
     }
 
     private bool MayStillWait(Acceptance acceptance) => time.Now() - acceptance.ReceivedAt < MaxPictureWait;

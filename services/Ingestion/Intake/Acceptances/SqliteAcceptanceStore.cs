@@ -17,6 +17,7 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptance
     public const string Schema = $"""
         CREATE TABLE IF NOT EXISTS acceptances (id TEXT PRIMARY KEY, article TEXT NOT NULL, json TEXT NOT NULL) STRICT;
         CREATE INDEX IF NOT EXISTS acceptances_by_article ON acceptances (article);
+        CREATE INDEX IF NOT EXISTS acceptances_takedowns ON acceptances (id) WHERE {IsTakedown};
         CREATE TABLE IF NOT EXISTS receipts (
             id TEXT PRIMARY KEY, received INTEGER, fingerprint TEXT, version INTEGER NOT NULL DEFAULT 0, stored INTEGER, path TEXT,
             indexed_version INTEGER NOT NULL DEFAULT 0, indexed INTEGER, visible_version INTEGER NOT NULL DEFAULT 0, visible INTEGER
@@ -24,6 +25,8 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptance
         CREATE TABLE IF NOT EXISTS parts (id TEXT PRIMARY KEY, article TEXT NOT NULL) STRICT, WITHOUT ROWID;
         CREATE INDEX IF NOT EXISTS receipts_by_age ON receipts ({LastChange}) WHERE {CanExpire};
         """;
+
+    private const string IsTakedown = "json_extract(json, '$.isTakedown') IS NOT NULL";
 
     private const string LastChange = "max(coalesce(received, 0), coalesce(stored, 0))";
 
@@ -68,13 +71,36 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptance
     }
 
     public Task<IReadOnlyList<Acceptance>> ListWaitingAsync(Guid after, int limit, CancellationToken cancellation) =>
+        QueryAcceptancesAsync("WHERE id > $after ORDER BY id LIMIT $limit", ("$after", Key(after)), ("$limit", limit));
+
+    public Task<IReadOnlyList<Acceptance>> ListWaitingAsync(
+        IReadOnlyList<string> articleIds,
+        IReadOnlyList<Guid> except,
+        CancellationToken cancellation
+    ) =>
+        QueryAcceptancesAsync(
+            """
+            INDEXED BY acceptances_by_article WHERE article IN (SELECT value FROM json_each($articles))
+            AND id NOT IN (SELECT value FROM json_each($except)) ORDER BY id
+            """,
+            ("$articles", JsonSerializer.Serialize(articleIds)),
+            ("$except", JsonSerializer.Serialize(except.Select(Key)))
+        );
+
+    public Task<IReadOnlyList<Acceptance>> ListTakedownsAsync(Guid after, int limit, CancellationToken cancellation) =>
+        QueryAcceptancesAsync(
+            $"INDEXED BY acceptances_takedowns WHERE {IsTakedown} AND id > $after ORDER BY id LIMIT $limit",
+            ("$after", Key(after)),
+            ("$limit", limit)
+        );
+
+    private Task<IReadOnlyList<Acceptance>> QueryAcceptancesAsync(string rest, params (string, object?)[] parameters) =>
         Task.FromResult<IReadOnlyList<Acceptance>>(
             sqlite.Read(connection =>
                 connection.Query(
                     row => row.GetDocument<Acceptance>(0),
-                    "SELECT json FROM acceptances WHERE id > $after ORDER BY id LIMIT $limit",
-                    ("$after", Key(after)),
-                    ("$limit", limit)
+                    $"SELECT json FROM acceptances {rest}",
+                    parameters
                 )
             )
         );

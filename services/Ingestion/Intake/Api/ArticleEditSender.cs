@@ -36,6 +36,7 @@ internal sealed class ArticleEditSender(
                         Note = patch.Note,
                         Time = patch.Time,
                         MergesPlans = patch.MergesPlans,
+                        Replaces = patch.Replaces,
                     }
                 )
         );

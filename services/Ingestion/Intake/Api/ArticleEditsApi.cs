@@ -36,7 +36,7 @@ internal static class ArticleEditsApi
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/plans", PlanAsync)
             .Accepts<ArticleRequest>("application/json")
-            .WithSummary("Schedule a change: the fields to change, and the time")
+            .WithSummary("Schedule a change: the fields to change, the time, and the plan that it replaces")
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -154,7 +155,18 @@ internal sealed class ArticleIntake(
             && (earlier.Tag == tag || earlier.State == ReviewItem.Waiting && IsOlder(pending, earlier))
         )
             return;
-        var (update, end) = receipts is null ? (pending, null) : await hold.PostponeAsync(pending, cancellation);
+        var update = pending;
+        DateTimeOffset? end = null;
+        DateTimeOffset? holdDue = null;
+        try
+        {
+            if (receipts is not null)
+                (update, end) = await hold.PostponeAsync(pending, cancellation);
+        }
+        catch (OutageException)
+        {
+            holdDue = time.Now();
+        }
         var item = new ReviewItem
         {
             Id = id,
@@ -163,7 +175,8 @@ internal sealed class ArticleIntake(
             Since = time.Now(),
             Pending = update,
             IsKept = pending.Article.ImportedVersion is null ? null : true,
-            PostponedFrom = end == EmbargoHold.UntilDecided ? earlier?.PostponedFrom : end,
+            PostponedFrom = end == EmbargoHold.UntilDecided || holdDue is not null ? earlier?.PostponedFrom : end,
+            HoldDue = holdDue,
             Candidates = await FindCandidatesAsync(pending, receipts, cancellation),
         };
         await reviews.UpsertAsync(

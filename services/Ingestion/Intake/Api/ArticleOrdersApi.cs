@@ -2,7 +2,9 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Site;
 using Broadsheet.Text;
@@ -143,21 +145,42 @@ internal static class ArticleOrdersApi
             }
         );
         var storage = services.GetRequiredService<StorageClient>();
-        // A plain kill waits for nothing, so that it is accepted during an outage too.
-        var state = expected > 0 || order.Revive ? await storage.FindSettledStateAsync(id, cancellation) : default;
+        // Only for the notice, so a revival is accepted during an outage too.
+        var state = order.Revive
+            ? await storage.FindSettledStateAsync(id, cancellation).OrNullIfUnavailableAsync()
+            : null;
+        // A plain kill waits for nothing.
         if (expected == 0)
             await services.GetRequiredService<Outbox>().AcceptAsync(order, cancellation);
-        else if ((state.Problem ?? (await storage.OrderAsync(order, expected, cancellation)).Problem) is { } problem)
+        else if (await ExecuteAsync(order, expected, services, cancellation) is { } problem)
             return ResponseRedactor.RedactProblem(request, problem).ToHttpResult();
         return TypedResults.Accepted(
             $"/api/articles/{id}",
             ArticlesApi.ToAcceptedArticle(id, services.GetRequiredService<IOptions<SiteOptions>>().Value) with
             {
-                Notice =
-                    order.Revive && state.Value is { IsWithdrawnBySource: true }
-                        ? "Its source has withdrawn the article, or it has expired, so it stays off the site."
-                        : null,
+                Notice = state is { IsWithdrawnBySource: true }
+                    ? "Its source has withdrawn the article, or it has expired, so it stays off the site."
+                    : null,
             }
         );
+    }
+
+    // A kill does not wait for writes that are stuck: it hides their texts too.
+    private static async Task<Problem?> ExecuteAsync(
+        ArticleOrdered order,
+        int version,
+        IServiceProvider services,
+        CancellationToken cancellation
+    )
+    {
+        var isSettled = await services
+            .GetRequiredService<PendingWrites>()
+            .WaitForArticleAsync(order.ArticleId, cancellation);
+        if (!isSettled && order.Kill is null)
+            return IIntake.Late;
+        var executed = await services.GetRequiredService<StorageClient>().OrderAsync(order, version, cancellation);
+        return !isSettled && executed.Problem?.Status == StatusCodes.Status404NotFound
+            ? IIntake.Late
+            : executed.Problem;
     }
 }

@@ -3,6 +3,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -124,8 +125,9 @@ internal static class ArticlesApi
                         Article = sent,
                     }
                 );
-        // Storage may have a newer version than the receipts.
-        var state = receipts.Version > 0 ? (await storage.FindStateAsync(id, cancellation)).Value : null;
+        // Storage may have a newer version than the receipts. While it is down, they are the whole response.
+        var state =
+            receipts.Version > 0 ? await storage.FindStateAsync(id, cancellation).OrNullIfUnavailableAsync() : null;
         var version = Math.Max(receipts.Version, state?.Article.Version ?? 0);
         var path = state?.Article.Path ?? receipts.Path;
         if (state is not null)
@@ -160,13 +162,7 @@ internal static class ArticlesApi
                 IsWithdrawnBySource = state?.IsWithdrawnBySource,
                 Expires = state?.Article.Expires,
                 TextVersion = state?.TextVersion,
-                OriginalChange =
-                    state?.Article.TranslationOf is { } original
-                    && await storage.FindStateAsync(original.Id, cancellation) is var found
-                    && found.Problem?.Status is null or StatusCodes.Status404NotFound
-                        ? original.FindChange(found.Value?.State, found.Value?.TextVersion)
-                            ?? OriginalLink.FindRestriction(state.Article, found.Value?.Article)
-                        : null,
+                OriginalChange = await FindOriginalChangeAsync(state?.Article, storage, cancellation),
                 Pin = state?.Article.Pin,
                 PinnedUntil = state?.Article.PinnedUntil,
                 Kill = state?.Article.Kill,
@@ -178,13 +174,37 @@ internal static class ArticlesApi
                             Changes = sentChanges,
                             Difference = state is null
                                 ? null
-                                : await storage.CompareAsync(item.Pending!.Article, cancellation),
+                                : await CompareAsync(item.Pending!.Article, storage, cancellation),
                         }
                         : null,
                 Changes = await changes.FindAsync(id, receipts.Fingerprint, cancellation),
                 Article = state is null ? null : ArticleDocument.FromArticle(state.Article),
             }
         );
+    }
+
+    private static async Task<string?> FindOriginalChangeAsync(
+        Article? article,
+        StorageClient storage,
+        CancellationToken cancellation
+    )
+    {
+        if (article?.TranslationOf is not { } link)
+            return null;
+        var original = await storage.FindStateAsync(link.Id, cancellation).OrNullIfMissingAsync();
+        return link.FindChange(original?.State, original?.TextVersion)
+            ?? OriginalLink.FindRestriction(article, original?.Article);
+    }
+
+    // Null if Storage would refuse the copy.
+    private static async Task<VersionDifference?> CompareAsync(
+        Article copy,
+        StorageClient storage,
+        CancellationToken cancellation
+    )
+    {
+        var preview = await storage.PreviewEditAsync(copy.Id, new() { Version = 0, Article = copy }, cancellation);
+        return preview.Ok ? preview.Value.Difference : null;
     }
 
     /// <summary>The answer for an accepted article, with the addresses to follow it.</summary>

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
@@ -37,7 +38,9 @@ internal sealed class DeliveryNotices(
         foreach (var order in accepted.Where(article => article.Status == ArticleStatus.Withdrawn))
         {
             // One time-out is enough for a document with many orders.
-            var state = isReachable ? (await storage.FindSettledStateAsync(order.Id, cancellation)).Value : null;
+            var state = isReachable
+                ? await storage.FindSettledStateAsync(order.Id, cancellation).OrNullIfUnavailableAsync()
+                : null;
             isReachable = state is not null;
             if (
                 state is { WasPublic: false }
@@ -73,7 +76,7 @@ internal sealed class DeliveryNotices(
             });
         foreach (var batch in copies.Chunk(BatchSize))
         {
-            if ((await storage.PreviewAsync(batch, cancellation)).Value is not { } reports)
+            if (await storage.PreviewAsync(batch, cancellation).OrNullIfUnavailableAsync() is not { } reports)
                 break;
             foreach (var (copy, report) in batch.Zip(reports))
                 if (report.Refusal is { } killed)

@@ -6,13 +6,18 @@ using Broadsheet.Ingestion.Intake.Articles;
 namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>
-/// A client's request to change single members: a merge patch with three more members, <c>note</c> (the reason, for
-/// the desk), <c>time</c> (when to make the change) and <c>mergesPlans</c>.
+/// A client's request to change single members: a merge patch with four more members, <c>note</c> (the reason, for
+/// the desk), <c>time</c> (when to make the change), <c>mergesPlans</c> and <c>replaces</c> (the id of a plan).
 /// </summary>
 internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffset? Time, bool MergesPlans)
 {
+    private const int MaxPlanId = 64;
+
     // A patch with the same member twice is ambiguous.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
+
+    /// <inheritdoc cref="ArticleEdit.Replaces"/>
+    public string? Replaces { get; init; }
 
     /// <summary>
     /// Reads a body, or says what is wrong with it. A time without an offset is one of the given time zone.
@@ -36,15 +41,21 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
         if (patch["mergesPlans"]?.GetValueKind() is not (null or JsonValueKind.True or JsonValueKind.False))
             return new Problem("mergesPlans: give true or false.");
         var mergesPlans = (bool?)patch["mergesPlans"] ?? false;
+        var replaces = patch["replaces"]?.ToString();
+        if (replaces is not null && (replaces.Length is 0 or > MaxPlanId || !replaces.All(char.IsAsciiLetterOrDigit)))
+            return new Problem($"replaces: give the id of a plan, up to {MaxPlanId} letters and digits.").At(
+                "replaces"
+            );
+        patch.Remove("replaces");
         patch.Remove("mergesPlans");
         patch.Remove("note");
         patch.Remove("time");
         if (ArticleNotes.CheckReason(note) is { } tooLong)
             return tooLong;
         if (time is null)
-            return new EditRequest(patch, note, null, mergesPlans);
+            return new EditRequest(patch, note, null, mergesPlans) { Replaces = replaces };
         return WallTime.Parse(time, zone) is { } parsed
-            ? new EditRequest(patch, note, parsed, mergesPlans)
+            ? new EditRequest(patch, note, parsed, mergesPlans) { Replaces = replaces }
             : new Problem("time: give an RFC 3339 time, for example 2026-05-03T12:00:00Z.");
     }
 }

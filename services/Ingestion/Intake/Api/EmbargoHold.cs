@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Policy;
 
@@ -9,7 +10,7 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// Keeps an article under embargo while its update waits for review. The update may extend the embargo, and the stored
 /// version must not appear at the old time meanwhile.
 /// </summary>
-internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore acceptances, Outbox outbox, TimeProvider time)
+internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore acceptances, Outbox outbox)
 {
     /// <summary>The end of an embargo that only a decision ends.</summary>
     public static readonly DateTimeOffset UntilDecided = new(2200, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -18,21 +19,20 @@ internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore accept
     /// Postpones the stored version, if it is under embargo. Returns the update with a sentence about that, and the end
     /// that the embargo had; null if nothing was postponed.
     /// </summary>
+    /// <exception cref="OutageException">Storage does not answer, or an earlier write has not reached it.</exception>
     public async Task<(PendingArticle Update, DateTimeOffset? End)> PostponeAsync(
         PendingArticle update,
         CancellationToken cancellation
     )
     {
-        var found = await storage.FindSettledStateAsync(update.Article.Id, cancellation);
-        if (!found.Ok)
-            return (Say("Storage did not respond. If an earlier version is under embargo, it keeps its time."), null);
-        if (FindEmbargo(found.Value, update) is not { } end)
+        var state = await storage.FindSettledStateAsync(update.Article.Id, cancellation).OrNullIfMissingAsync();
+        if (state is null || FindEmbargo(state, update) is not { } end)
             return (update, null);
         // An embargo field is explicit, so it counts without a person.
         var isTimed = update is { Doubts: [PublicationPolicy.ReviewAllReason], Article.Embargo: not null };
         var until = isTimed ? update.Article.Embargo!.Value : UntilDecided;
         if (until > end)
-            await SendAsync(found.Value.Article, update, until, cancellation);
+            await SendAsync(state.Article, update, until, cancellation);
         return until < end ? (update, null)
             : isTimed ? (until == end ? update : Say($"Its earlier version now appears at {until:u}."), end)
             : (Say("Its earlier version stays under embargo until this one is released or rejected."), end);
@@ -40,25 +40,18 @@ internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore accept
         PendingArticle Say(string sentence) => update with { Doubts = [.. update.Doubts, sentence] };
     }
 
-    /// <summary>Gives the stored version its embargo back, because its update is rejected. Null on success.</summary>
-    public async Task<Problem?> RestoreAsync(PendingArticle update, DateTimeOffset end, CancellationToken cancellation)
+    /// <summary>Gives the stored version its embargo back, because its update is rejected.</summary>
+    public async Task RestoreAsync(PendingArticle update, DateTimeOffset end, CancellationToken cancellation)
     {
-        var found = await storage.FindSettledStateAsync(update.Article.Id, cancellation);
+        var state = await storage.FindSettledStateAsync(update.Article.Id, cancellation).OrNullIfMissingAsync();
         // A later time from the source's own embargo field stays.
-        if (found.Ok && FindEmbargo(found.Value, update) == UntilDecided)
-            await SendAsync(
-                found.Value.Article,
-                update,
-                new[] { end, update.Article.Embargo ?? end }.Max(),
-                cancellation
-            );
-        return found.Problem;
+        if (state is not null && FindEmbargo(state, update) == UntilDecided)
+            await SendAsync(state.Article, update, new[] { end, update.Article.Embargo ?? end }.Max(), cancellation);
     }
 
     // An embargo that the desk has set is the desk's to change, and so is an article that another source leads.
-    private DateTimeOffset? FindEmbargo(ArticleState state, PendingArticle update) =>
+    private static DateTimeOffset? FindEmbargo(ArticleState state, PendingArticle update) =>
         state is { State: ArticleStates.Embargoed, Article.Embargo: { } end }
-        && end > time.Now()
         && state.Article.Id == update.Article.Id
         && (!state.IsKeptByDesk || update.Origin?.IsDesk == true)
             ? end

@@ -185,9 +185,9 @@ internal sealed partial class ReviewDesk(
             return conflict;
         Log.Decided(logger, by, ReviewItem.Rejected, id);
         // If this fails, the client rejects the item again.
-        return found.Value.PostponedFrom is { } end
-            ? await hold.RestoreAsync(found.Value.Pending!, end, cancellation)
-            : null;
+        if (found.Value.PostponedFrom is { } end)
+            await hold.RestoreAsync(found.Value.Pending!, end, cancellation);
+        return null;
     }
 
     private static Result<ReviewItem> Check(ReviewItem? item, string id, ReviewRequest request, string? sections) =>

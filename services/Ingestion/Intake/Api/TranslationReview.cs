@@ -7,18 +7,23 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>
-/// Keeps a new translation from going out free while its original is unknown, erased or in review. Storage passes on
-/// the restriction of an original, but only of one that it has.
+/// Keeps a new translation from going out free or early while its original is unknown, erased or in review. Storage
+/// passes on the restriction and the embargo of an original, but only of one that it has.
 /// </summary>
 internal sealed class TranslationReview(
     IAcceptanceStore acceptances,
     DocumentCollection<ReviewItem> reviews,
-    RestrictionCheck restrictions
+    RestrictionCheck restrictions,
+    TimeProvider time
 )
 {
     private const string Reason =
         "translationOf: the original is not published and may be restricted, so the translation waits in review. "
         + "Publish the original first, or give restrictedTo.";
+
+    private const string EmbargoReason =
+        "translationOf: the original waits in review under embargo, so the translation waits too. "
+        + "Release the original first, or give an embargo.";
 
     /// <summary>The batch, with a doubt on each such translation.</summary>
     public async Task<IReadOnlyCollection<PendingArticle>> HoldAsync(
@@ -28,11 +33,11 @@ internal sealed class TranslationReview(
     {
         var held = await Task.WhenAll(
             batch.Select(async pending =>
-                await MustWaitAsync(pending, batch, cancellation)
+                await FindReasonAsync(pending, batch, cancellation) is { } reason
                     ? pending with
                     {
-                        Doubts = [.. pending.Doubts, Reason],
-                        Changes = [.. pending.Changes, Reason],
+                        Doubts = [.. pending.Doubts, reason],
+                        Changes = [.. pending.Changes, reason],
                     }
                     : pending
             )
@@ -65,25 +70,30 @@ internal sealed class TranslationReview(
         };
     }
 
-    private async Task<bool> MustWaitAsync(
+    private async Task<string?> FindReasonAsync(
         PendingArticle pending,
         IReadOnlyCollection<PendingArticle> batch,
         CancellationToken cancellation
     )
     {
-        if (pending.Article is not { TranslationOf: { } link, RestrictedTo: null, Status: ArticleStatus.Published })
-            return false;
+        if (pending.Article is not { TranslationOf: { } link, Status: ArticleStatus.Published } article)
+            return null;
         var original = batch.LastOrDefault(other => other.Article.Id == link.Id);
         if (
             pending.Doubts.Contains(Reason)
+            || pending.Doubts.Contains(EmbargoReason)
             || original is { Doubts: [] }
             || await acceptances.FindAsync(link.Id, cancellation) is { Version: not Erasure.Version }
             || await acceptances.FindAsync(pending.Article.Id, cancellation) is not null
         )
-            return false;
+            return null;
         original ??= (await reviews.FindAsync(link.Id, cancellation))?.Pending;
-        return original is null
+        var mayBeRestricted = original is null
             ? restrictions.HasLevels
             : original.Article.RestrictedTo is [_, ..] || original.Doubts.Contains(Reason);
+        if (article.RestrictedTo is null && mayBeRestricted)
+            return Reason;
+        var isEmbargoed = original?.Article.Embargo > time.Now() || original?.Doubts.Contains(EmbargoReason) == true;
+        return article.Embargo is null && isEmbargoed && !article.IsAsImported() ? EmbargoReason : null;
     }
 }

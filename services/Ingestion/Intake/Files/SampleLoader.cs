@@ -1,6 +1,7 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake.Acceptances;
@@ -147,13 +148,15 @@ internal sealed partial class SampleLoader(
     {
         while (true)
         {
-            var sent = await postSender.SendAsync(
-                articleId,
-                LivePostSender.GetId(articleId, post.Guid ?? ""),
-                post,
-                new LivePostEdit { MayCreate = true, By = StoredSample.Maker },
-                stopping
-            );
+            var sent = await postSender
+                .SendAsync(
+                    articleId,
+                    LivePostSender.GetId(articleId, post.Guid ?? ""),
+                    post,
+                    new LivePostEdit { MayCreate = true, By = StoredSample.Maker },
+                    stopping
+                )
+                .CatchOutageAsync();
             if (sent.Ok)
                 return;
             if (sent.Problem.Status is not (StatusCodes.Status404NotFound or StatusCodes.Status503ServiceUnavailable))

@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Api;
 
@@ -110,8 +111,10 @@ internal static class LivePostsApi
         if (!RequestActor.MayRead(request))
         {
             var storage = request.HttpContext.RequestServices.GetRequiredService<StorageClient>();
-            var article = await storage.FindStateAsync(articleId, request.HttpContext.RequestAborted);
-            stored = ResponseRedactor.RedactPost(stored, article.Value);
+            var article = await storage
+                .FindStateAsync(articleId, request.HttpContext.RequestAborted)
+                .OrNullIfUnavailableAsync();
+            stored = ResponseRedactor.RedactPost(stored, article);
         }
         if (!stored.Ok)
             return ResponseRedactor.RedactProblem(request, stored.Problem).ToHttpResult();

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Ingestion.Intake.Review;
 
@@ -17,7 +18,7 @@ internal sealed partial class KilledArticleFinder(SearchClient client, ILogger<K
         var found = new List<KillCandidate>();
         foreach (var search in searches)
         {
-            var result = await client.FindExactAsync(search, 1, cancellation);
+            var result = await client.FindExactAsync(search, 1, cancellation).CatchOutageAsync();
             if (!result.Ok)
             {
                 Log.NoResponse(logger, result.Problem.Detail);

@@ -9,6 +9,7 @@ namespace Broadsheet.Ingestion.Intake.Review;
 /// <summary>An item that waits for a person, or the memory of the decision on it.</summary>
 internal sealed record ReviewItem : ExtensibleRecord, IDocument
 {
+    public static readonly DocumentField<ReviewItem, DateTimeOffset?> ByHoldDue = new(item => item.HoldDue);
     public static readonly DocumentField<ReviewItem, bool?> ByIsKept = new(item => item.IsKept);
     public static readonly DocumentField<ReviewItem, DateTimeOffset?> ByReleaseAt = new(item => item.ReleaseAt);
     public static readonly DocumentField<ReviewItem, DateTimeOffset> BySince = new(item => item.Since);
@@ -18,7 +19,10 @@ internal sealed record ReviewItem : ExtensibleRecord, IDocument
     public const string Released = "released";
     public const string Rejected = ArticleStates.Rejected;
 
-    public static readonly DocumentSchema<ReviewItem> Schema = new("reviews", [ByState, BySince, ByReleaseAt])
+    public static readonly DocumentSchema<ReviewItem> Schema = new(
+        "reviews",
+        [ByState, BySince, ByReleaseAt, ByHoldDue]
+    )
     {
         Holds = HeldData.Article | HeldData.Picture,
     };
@@ -57,6 +61,12 @@ internal sealed record ReviewItem : ExtensibleRecord, IDocument
 
     /// <summary>The end that the stored version's embargo had before this update held it back.</summary>
     public DateTimeOffset? PostponedFrom { get; init; }
+
+    /// <summary>The time since which the stored version's embargo has yet to be extended; null once that is done.</summary>
+    public DateTimeOffset? HoldDue { get; init; }
+
+    /// <summary>Whether the stored version must not come out, because this update may postpone it.</summary>
+    internal bool AwaitsHold => HoldDue is not null && State == Waiting;
 
     /// <summary>The key or person that decided, and the reason.</summary>
     public string? Decision { get; init; }

@@ -49,6 +49,10 @@ public sealed class StorageClient(
             cancellation
         );
 
+    /// <summary>Stores a copy without the bus, and returns its receipt.</summary>
+    public Task<Result<ArticleStored>> StoreAsync(ArticleReceived copy, CancellationToken cancellation) =>
+        PostAsync<ArticleStored>("/articles/copies", copy, cancellation);
+
     /// <summary>Lists up to <see cref="ArticleFilter.MaxIds"/> articles. Release 0.5 lists others instead.</summary>
     public Task<Result<ArticleListPage>> ListAsync(IReadOnlyCollection<string> ids, CancellationToken cancellation) =>
         GetAsync<ArticleListPage>(
@@ -71,10 +75,6 @@ public sealed class StorageClient(
             $"/articles/{Uri.EscapeDataString(id)}/{kind}/{Uri.EscapeDataString(change)}",
             cancellation
         );
-
-    /// <summary>The difference that a source's copy makes to its article; null if Storage does not tell.</summary>
-    public async Task<VersionDifference?> CompareAsync(Article copy, CancellationToken cancellation) =>
-        (await PreviewEditAsync(copy.Id, new() { Version = 0, Article = copy }, cancellation)).Value?.Difference;
 
     /// <summary>Has the withdrawal of an article announced again.</summary>
     public Task<Result<WithdrawnVersion>> RepeatWithdrawalAsync(string id, CancellationToken cancellation) =>
@@ -169,7 +169,7 @@ public sealed class StorageClient(
         };
         context.Response.Headers.CacheControl = "no-store";
         if (!await forwarder.TryForwardAsync(context, forwarded))
-            await Results.Problem(Unreachable.Detail, statusCode: Unreachable.Status).ExecuteAsync(context);
+            throw new OutageException(Unreachable);
     }
 
     /// <summary>Answers with a picture for editors, also if readers may not see it.</summary>
