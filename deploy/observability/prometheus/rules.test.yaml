@@ -83,6 +83,25 @@ tests:
     alert_rule_test:
       - alertname: ArticlesUnannounced
         eval_time: 7m
+  - name: "ReleasesWaiting fires: a story is held back for two minutes"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_release_wait_seconds{instance="a"}', values: '0 60 120' }
+    alert_rule_test:
+      - alertname: ReleasesWaiting
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              runbook: docs/runbooks/news-flow.md#releaseswaiting
+              summary: 'A scheduled story has been held back past its time for 2m 0s'
+  - name: "ReleasesWaiting stays quiet: stories wait for a restart of Ingestion"
+    interval: 1m
+    input_series:
+      - { series: 'broadsheet_release_wait_seconds{instance="a"}', values: '0 20 15 0' }
+    alert_rule_test:
+      - alertname: ReleasesWaiting
+        eval_time: 2m
   - name: "PagesBehind fires: the pages get no news for seven minutes"
     interval: 1m
     input_series:
@@ -282,7 +301,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/machines.md#brokerunreachable
-              summary: 'No process is connected to the broker'
+              summary: 'No process is connected to a broker that delivers'
   - name: "BrokerUnreachable stays quiet: one process reconnects"
     interval: 1m
     input_series:

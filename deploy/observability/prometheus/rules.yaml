@@ -106,6 +106,13 @@ groups:
         annotations:
           summary: "A stored article has waited to be announced for {{ $value | humanizeDuration }}"
           runbook: docs/runbooks/news-flow.md#articlesunannounced
+      - alert: ReleasesWaiting
+        expr: max(broadsheet_release_wait_seconds) > 30
+        for: 30s
+        labels: { severity: page }
+        annotations:
+          summary: "A scheduled story has been held back past its time for {{ $value | humanizeDuration }}"
+          runbook: docs/runbooks/news-flow.md#releaseswaiting
       - alert: PagesBehind
         expr: |-
           max(broadsheet_articles_newest_time_seconds{place="storage"})
@@ -185,7 +192,7 @@ groups:
         for: 1m
         labels: { severity: ticket }
         annotations:
-          summary: "No process is connected to the broker"
+          summary: "No process is connected to a broker that delivers"
           runbook: docs/runbooks/machines.md#brokerunreachable
       - alert: DatabaseUnreachable
         expr: max(broadsheet_store_available) == 0
