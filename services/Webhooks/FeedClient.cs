@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -28,14 +29,13 @@ internal sealed partial class FeedClient(RenderingServiceClient rendering, IOpti
             : null;
 
     /// <summary>A page of a feed; null if there is none.</summary>
-    /// <exception cref="HttpRequestException">Rendering does not answer.</exception>
+    /// <exception cref="OutageException">Rendering does not answer.</exception>
     public Task<FeedSnapshot?> ReadAsync(string path, int page, CancellationToken cancellation) =>
         ReadAsync(path, page, mayFollow: true, cancellation);
 
     private async Task<FeedSnapshot?> ReadAsync(string path, int page, bool mayFollow, CancellationToken cancellation)
     {
-        var read = await rendering.ReadFeedAsync(path, page, cancellation);
-        var response = read.Value ?? throw new HttpRequestException(read.Problem!.Detail);
+        var response = await rendering.ReadFeedAsync(path, page, cancellation).RequireAsync();
         // The feed of a renamed or merged list. Rendering redirects straight to the last name.
         if (response is { Status: HttpStatusCode.MovedPermanently, Location: { } moved })
             return mayFollow && moved.OriginalString.Split('?')[0] is var target && FeedPath().IsMatch(target)
@@ -44,7 +44,7 @@ internal sealed partial class FeedClient(RenderingServiceClient rendering, IOpti
         if (response.Status == HttpStatusCode.NotFound)
             return null;
         if (response.Status != HttpStatusCode.OK)
-            throw new HttpRequestException($"Rendering answered {path} with status {(int)response.Status}.");
+            throw new OutageException(new($"Rendering answered {path} with status {(int)response.Status}."));
         var content = response.Content;
         return response.Tags is { } tags
             ? new FeedSnapshot(

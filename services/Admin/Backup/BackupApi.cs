@@ -55,7 +55,7 @@ internal static class BackupApi
         var owners = all[0].Contents.Parts.ToDictionary(part => part, _ => Own);
         foreach (var service in ListServices(modules))
         {
-            if ((await client.ListPartsAsync(service, cancellation)).Value is not { } contents)
+            if (await client.ListPartsAsync(service, cancellation).OrNullIfUnavailableAsync() is not { } contents)
                 return DescribeOutage(service.Name);
             foreach (var part in contents.Parts)
                 owners[service.BackupPrefix + part] = service.Name;
@@ -113,8 +113,9 @@ internal static class BackupApi
     private static async Task<IResult> FindUsedAsync(HttpRequest request, ErasureCleanup modules)
     {
         var ids = await RequestBody.ReadJsonAsync<string[]>(request);
-        var used = ids.Ok ? await modules.DeleteRecordsAsync([], ids.Value, request.HttpContext.RequestAborted) : ids;
-        return used.Ok ? Results.Ok(used.Value) : used.Problem.ToHttpResult();
+        return ids.Ok
+            ? Results.Ok(await modules.DeleteRecordsAsync([], ids.Value, request.HttpContext.RequestAborted))
+            : ids.Problem.ToHttpResult();
     }
 
     private static Task SetRestoreLogAsync(JsonElement json, IRestoreLogStore log, CancellationToken cancellation) =>

@@ -45,7 +45,8 @@ public sealed class RunningVersions(IServiceProvider services)
     // For a process that has started during an outage of the broker. Null if Storage does not respond.
     private async Task<Version?> AskStorageAsync()
     {
-        var health = await services.GetRequiredService<ModuleClient>().ReadVersionAsync(ModuleManifest.Find("storage"));
+        var client = services.GetRequiredService<ModuleClient>();
+        var health = await client.ReadVersionAsync(ModuleManifest.Find("storage")).OrNullIfUnavailableAsync();
         return Version.TryParse(health?.Split('-')[0], out var version) ? version : null;
     }
 }

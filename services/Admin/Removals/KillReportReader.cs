@@ -59,7 +59,10 @@ internal sealed partial class KillReportReader(
                     ],
                 };
         if (modules.Modules.FirstOrDefault(module => module.SentCountPath is not null) is { } sender)
-            report = report with { Sent = (await remote.CountSentAsync(sender, id, cancellation)).Value };
+            report = report with
+            {
+                Sent = await remote.CountSentAsync(sender, id, cancellation).OrNullIfUnavailableAsync(),
+            };
         if (
             now - killed.Stored > Patience
             && report.Targets.Any(target =>
@@ -77,7 +80,7 @@ internal sealed partial class KillReportReader(
             repeatedAt.TryRemove(old);
         if (!connection.IsConnected || !repeatedAt.TryAdd(id, now))
             return;
-        if (await storage.RepeatWithdrawalAsync(id, cancellation) is { Problem: { } problem })
+        if (await storage.RepeatWithdrawalAsync(id, cancellation).CatchOutageAsync() is { Problem: { } problem })
             Log.NotRepeated(logger, id, problem.Detail);
     }
 

@@ -22,7 +22,7 @@ internal sealed partial class KilledArticleEraser(
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan LookupInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Status 404: there is no such article. 409: it is not killed. 503: a service is down.</summary>
+    /// <summary>Status 404: there is no such article. 409: it is not killed. 503: it is unfinished.</summary>
     public async Task<Result<ErasureReport>> EraseAsync(string id, string? by, CancellationToken cancellation)
     {
         // The kill itself may be on its way. A copy that is stuck must not prevent the erasure.
@@ -33,28 +33,33 @@ internal sealed partial class KilledArticleEraser(
         string[] ids = [scope.Id, .. scope.Copies];
         string[] media = [.. scope.Media.Union(await cleanup.ListMediaAsync(ids, cancellation))];
         var kept = await cleanup.DeleteRecordsAsync(ids, media, cancellation);
-        if (!kept.Ok)
-            return kept.Problem;
+
         // From here on, a sender that goes away must not leave half an erasure.
-        var order = new ErasureOrder(scope.Version, kept.Value)
+        var order = new ErasureOrder(scope.Version, kept)
         {
             KeepsKill = true,
             By = by,
             OtherMedia = media,
         };
-        var erased = await storage.EraseAsync(scope.Id, order, CancellationToken.None);
+        var erased = await storage.EraseAsync(scope.Id, order, CancellationToken.None).CatchOutageAsync();
         if (erased.Value is not { } tombstone)
             return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), erased.Problem!);
         Log.Erased(logger, scope.Id, by);
         await intake.RecordErasureAsync(tombstone);
         var late = await WaitForProcessesAsync(tombstone);
-        // Events that were under way may have left new records.
-        var again = await cleanup.DeleteRecordsAsync(ids, [], CancellationToken.None);
-        if (await cleanup.RemoveDeletedAsync(media, CancellationToken.None) is { } problem)
-            return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), problem);
+        try
+        {
+            // Events that were under way may have left new records.
+            await cleanup.DeleteRecordsAsync(ids, [], CancellationToken.None);
+            await cleanup.RemoveDeletedAsync(media, CancellationToken.None);
+        }
+        catch (OutageException outage)
+        {
+            return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), outage.Problem);
+        }
         await unfinished.RemoveAsync(scope.Id);
         sqlite?.EmptyLog();
-        return again.Then<ErasureReport>(_ => new ErasureReport(scope.Id, late));
+        return new ErasureReport(scope.Id, late);
     }
 
     private async Task<List<string>> WaitForProcessesAsync(ArticleState tombstone)

@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Admin.Removals;
 
@@ -30,18 +31,17 @@ internal static class MediaDeletionApi
         CancellationToken cancellation
     )
     {
-        var statuses = await storage.Media.ListStatusesAsync([id], cancellation);
-        if (statuses.Value is not [{ IsStored: true }])
-            return statuses.Problem ?? new("The media library has no such file.", StatusCodes.Status404NotFound);
+        if (await storage.Media.ListStatusesAsync([id], cancellation).RequireAsync() is not [{ IsStored: true }])
+            return new("The media library has no such file.", StatusCodes.Status404NotFound);
         // The erasure of no article deletes nothing, and tells which of the media the modules use.
-        var used = await cleanup.DeleteRecordsAsync([], [id], cancellation);
-        if (used.Value is not [])
-            return used.Problem
-                ?? new Problem(
-                    "A draft, front, page or sponsor has this file.",
-                    StatusCodes.Status409Conflict
-                ).WithCode("media.inUse");
-        return await storage.Media.DeleteUnusedAsync(id, cancellation)
-            ?? await cleanup.RemoveDeletedAsync([id], cancellation);
+        if (await cleanup.DeleteRecordsAsync([], [id], cancellation) is not [])
+            return new Problem(
+                "A draft, front, page or sponsor has this file.",
+                StatusCodes.Status409Conflict
+            ).WithCode("media.inUse");
+        if (await storage.Media.DeleteUnusedAsync(id, cancellation) is { } refusal)
+            return refusal;
+        await cleanup.RemoveDeletedAsync([id], cancellation);
+        return null;
     }
 }

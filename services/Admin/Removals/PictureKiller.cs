@@ -1,6 +1,7 @@
 using Broadsheet.Clients;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Admin.Removals;
 
@@ -14,7 +15,7 @@ internal sealed class PictureKiller(
 {
     public async Task<Result<PictureKillReport>> KillAsync(UnfinishedRemoval order, CancellationToken cancellation)
     {
-        var killed = await storage.KillPictureAsync(order.Id, order.By!, order.Reason, cancellation);
+        var killed = await storage.KillPictureAsync(order.Id, order.By!, order.Reason, cancellation).CatchOutageAsync();
         // Status 503 may mean that the kill took effect, but did not finish.
         if (killed.Ok || killed.Problem.Status == StatusCodes.Status503ServiceUnavailable)
             await cleanup.RemovePictureAsync(

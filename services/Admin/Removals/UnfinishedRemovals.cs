@@ -1,5 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
@@ -64,8 +65,13 @@ internal sealed class UnfinishedRemovals(DocumentCollection<UnfinishedRemoval> r
     // Resolved late, because both record their failures here.
     private async Task<Problem?> RepeatAsync(UnfinishedRemoval removal, CancellationToken stopping) =>
         removal.IsPicture
-            ? (await services.GetRequiredService<PictureKiller>().KillAsync(removal, stopping)).Problem
+            ? (
+                await services.GetRequiredService<PictureKiller>().KillAsync(removal, stopping).CatchOutageAsync()
+            ).Problem
             : (
-                await services.GetRequiredService<KilledArticleEraser>().EraseAsync(removal.Id, removal.By, stopping)
+                await services
+                    .GetRequiredService<KilledArticleEraser>()
+                    .EraseAsync(removal.Id, removal.By, stopping)
+                    .CatchOutageAsync()
             ).Problem;
 }

@@ -3,6 +3,7 @@ using Broadsheet.Clients;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Stores;
@@ -34,16 +35,16 @@ internal sealed class SampleRemover(
     private static readonly TimeSpan NavigationLag = TimeSpan.FromSeconds(5.5);
 
     /// <summary>The samples that a removal would take.</summary>
-    public async Task<Result<SampleReport>> InspectAsync(CancellationToken cancellation) =>
-        (await FindAsync(cancellation)).Then<SampleReport>(samples =>
-            samples.Length == 0
-                ? new SampleReport()
-                : publication.Inspect() with
-                {
-                    Articles = samples.Count(sample => sample is { IsErased: false, IsEdited: false }),
-                    Edited = ListEdited(samples),
-                }
-        );
+    public async Task<Result<SampleReport>> InspectAsync(CancellationToken cancellation)
+    {
+        if (await FindAsync(cancellation) is not [_, ..] samples)
+            return new SampleReport();
+        return publication.Inspect() with
+        {
+            Articles = samples.Count(sample => sample is { IsErased: false, IsEdited: false }),
+            Edited = ListEdited(samples),
+        };
+    }
 
     /// <summary>Removes the samples, and waits some seconds for every process to confirm that.</summary>
     public async Task<Result<SampleReport>> RemoveAsync(bool includesEdited, CancellationToken cancellation)
@@ -55,9 +56,8 @@ internal sealed class SampleRemover(
         foreach (var id in ids)
             if (!await intake.WaitForArticleAsync(id, cancellation))
                 return IIntake.Late;
-        var found = await FindAsync(cancellation);
-        if (found.Value is not { Length: > 0 } samples)
-            return found.Then<SampleReport>(_ => new SampleReport());
+        if (await FindAsync(cancellation) is not [_, ..] samples)
+            return new SampleReport();
 
         var chosen = samples.Where(sample => includesEdited || !sample.IsEdited).ToList();
         var kept = await cleanup.DeleteRecordsAsync(
@@ -65,8 +65,7 @@ internal sealed class SampleRemover(
             [.. chosen.SelectMany(sample => sample.Media).Distinct()],
             cancellation
         );
-        if (!kept.Ok)
-            return kept.Problem;
+
         var (tombstones, report) = (
             new List<ArticleState>(),
             new SampleReport { Edited = ListEdited(samples.Except(chosen)) }
@@ -75,13 +74,12 @@ internal sealed class SampleRemover(
         {
             if (!sample.IsErased && report.Articles > 0 && time.GetElapsedTime(started) > Patience)
                 return report with { WaitingFor = ["storage"] };
-            var erased = await storage.EraseAsync(sample.Id, new(sample.Version, kept.Value), cancellation);
+            var erased = await storage.EraseAsync(sample.Id, new(sample.Version, kept), cancellation);
             if (!erased.Ok)
                 return erased.Problem;
             // Storage sends its receipt only once, so a crash loses it.
             await intake.RecordErasureAsync(erased.Value);
-            if (await cleanup.RemoveDeletedAsync(sample.Media, cancellation) is { } unlisted)
-                return unlisted;
+            await cleanup.RemoveDeletedAsync(sample.Media, cancellation);
             tombstones.Add(erased.Value);
             report = report with { Articles = report.Articles + (sample.IsErased ? 0 : 1) };
         }
@@ -97,17 +95,14 @@ internal sealed class SampleRemover(
     }
 
     // The samples in Storage, erased ones included. One with unpublished edits counts as edited.
-    private async Task<Result<StoredSample[]>> FindAsync(CancellationToken cancellation)
+    private async Task<StoredSample[]> FindAsync(CancellationToken cancellation)
     {
-        var stored = await storage.ListSamplesAsync(intake.ListSamples(isRemoval: false)!, cancellation);
-        if (stored.Value?.Where(sample => sample.Version != Erasure.Version).ToList() is not { Count: > 0 } present)
+        var stored = await storage.ListSamplesAsync(intake.ListSamples(isRemoval: false)!, cancellation).RequireAsync();
+        if (stored.Where(sample => sample.Version != Erasure.Version).ToList() is not { Count: > 0 } present)
             return stored;
-        return (
-            await cleanup.FindEditedAsync(present.ConvertAll(sample => sample.Id), cancellation)
-        ).Then<StoredSample[]>(edited =>
-            Array.ConvertAll(stored.Value, sample =>
-                edited.Contains(sample.Id) ? sample with { IsEdited = true } : sample
-            )
+        var edited = await cleanup.FindEditedAsync(present.ConvertAll(sample => sample.Id), cancellation);
+        return Array.ConvertAll(stored, sample =>
+            edited.Contains(sample.Id) ? sample with { IsEdited = true } : sample
         );
     }
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
@@ -42,7 +43,7 @@ internal sealed class AccountPages(RenderingServiceClient rendering, SiteRecords
 
     /// <summary>The page that an endpoint of Rendering makes of a view; null while Rendering is down.</summary>
     public async Task<IResult?> TryRenderAsync(string path, object view, int status) =>
-        (await rendering.RenderPageAsync(path, view, CancellationToken.None)).Value is { } page
+        await rendering.RenderPageAsync(path, view, CancellationToken.None).OrNullIfUnavailableAsync() is { } page
             ? new Page(page, status)
             : null;
 

@@ -1,5 +1,6 @@
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Hosting;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Legal;
@@ -26,7 +27,7 @@ internal sealed partial class CancellationMailer(
         if (!mailer.ReachesReaders)
             return false;
         var order = new MessageOrder(MessageKind.Cancellation, language, [], [], "") { Cancellation = cancellation };
-        var message = await rendering.RenderMessageAsync(order, default);
+        var message = await rendering.RenderMessageAsync(order, default).CatchOutageAsync();
         if (!message.Ok)
         {
             Log.NotSent(logger, message.Problem.Detail);

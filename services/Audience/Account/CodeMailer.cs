@@ -3,6 +3,7 @@ using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Hosting;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -57,7 +58,7 @@ internal sealed partial class CodeMailer(
         )
         {
             // Without Rendering, the text part is enough.
-            Html = (await rendering.RenderMessageAsync(order, default)).Value?.Html,
+            Html = (await rendering.RenderMessageAsync(order, default).OrNullIfUnavailableAsync())?.Html,
             IsEssential = true,
             Identity = site.Value.GetMailIdentity(language),
         };

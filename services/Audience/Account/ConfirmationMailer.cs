@@ -3,6 +3,7 @@ using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Mail;
 using Broadsheet.Site;
@@ -51,8 +52,7 @@ internal sealed class ConfirmationMailer(
             [],
             waiting.Token
         );
-        var rendered = await rendering.RenderMessageAsync(order, stopping);
-        var message = rendered.Value ?? throw new HttpRequestException(rendered.Problem!.Detail);
+        var message = await rendering.RenderMessageAsync(order, stopping).RequireAsync();
         // A confirmation is how a reader shows that a bounced address works again.
         var isSuppressed = (await readers.FindAsync(waiting.Id, stopping))?.Suppression > Suppression.Bounce;
         Confirmation? claimed = null;

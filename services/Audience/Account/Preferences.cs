@@ -4,6 +4,7 @@ using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.People;
 using Broadsheet.Site;
@@ -115,12 +116,10 @@ internal sealed class Preferences(
     /// <summary>Responds with a summary, and with what every module keeps of the reader as its field records.</summary>
     public async Task<IResult> ExportAsync(DataSubject reader, object summary)
     {
-        var records = await data.ExportAsync(reader, default);
-        if (!records.Ok)
-            return Results.Problem(records.Problem.Detail, statusCode: records.Problem.Status);
+        var records = await data.ExportAsync(reader, default).RequireAsync();
 
         var json = JsonSerializer.SerializeToNode(summary, JsonDefaults.Options)!;
-        json["records"] = JsonSerializer.SerializeToNode(records.Value, JsonDefaults.Options);
+        json["records"] = JsonSerializer.SerializeToNode(records, JsonDefaults.Options);
         return Results.Json(json);
     }
 

@@ -3,6 +3,7 @@ using Broadsheet.Audience.Payments;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -72,10 +73,12 @@ internal sealed class Visitor(
     /// <summary>Has a sign-in lead to a page with an item.</summary>
     public void ReturnTo(string next, string item) => Visit = Visit with { Next = next, Item = item, Plan = null };
 
-    /// <summary>The article of the visit. Status 404: there is none, or it is not published.</summary>
+    /// <summary>The article of the visit. Status 404: none is published. Status 503: Rendering is down.</summary>
     public async Task<Result<RenderedMessage>> FindStoryAsync() =>
         Visit.Article is { } id
-            ? await rendering.RenderMessageAsync(new(MessageKind.Article, Visit.Language, [], [id], null), default)
+            ? await rendering
+                .RenderMessageAsync(new(MessageKind.Article, Visit.Language, [], [id], null), default)
+                .CatchOutageAsync()
             : new Problem("The visit has no article.", StatusCodes.Status404NotFound);
 
     public bool MayRead(RenderedMessage story) =>

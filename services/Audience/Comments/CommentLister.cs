@@ -53,7 +53,7 @@ internal sealed class CommentLister(
         var page = query.Search is { } words
             ? await search.FindAsync(SelectAfter, words, query.After, sections)
             : await reach.ReadPageAsync(ReadAsync, GetKey, query.After, sections);
-        return page.Ok ? new CommentList(await DescribeAsync(page.Value.Items), page.Value.Next) : page.Problem;
+        return new CommentList(await DescribeAsync(page.Items), page.Next);
 
         // Keys begin with a digit, and so are less than any letter.
         DocumentQuery<Comment> SelectAfter(string? after) =>
@@ -72,9 +72,7 @@ internal sealed class CommentLister(
         if (await comments.FindAsync(id, default) is not { Order: not null } comment)
             return Missing;
         var articles = await reach.FindAllAsync([comment.ArticleId]);
-        if (!articles.Ok)
-            return articles.Problem;
-        var article = articles.Value.GetValueOrDefault(comment.ArticleId);
+        var article = articles.GetValueOrDefault(comment.ArticleId);
         if (!reach.Includes(sections, article))
             return SectionLimit.DescribeRefusal(sections!);
         return (await DescribeAsync([(comment, article)]))[0];

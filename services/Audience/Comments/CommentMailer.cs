@@ -3,6 +3,7 @@ using Broadsheet.Audience.Members;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Mail;
 using Broadsheet.Site;
@@ -100,8 +101,7 @@ internal sealed partial class CommentMailer(
         var recipient = await members.FindReaderAsync(await members.FindAsync(await FindRecipientIdAsync(comment)));
         if (recipient is not { Suppression: null, Email: { } email })
             return null;
-        var found = await rendering.FindCommentedAsync([comment.ArticleId], stopping);
-        var articles = found.Value ?? throw new HttpRequestException(found.Problem!.Detail);
+        var articles = await rendering.FindCommentedAsync([comment.ArticleId], stopping).RequireAsync();
         var article = articles.GetValueOrDefault(comment.ArticleId);
         var isReply = comment.State == CommentState.Published;
         if (isReply && !await IsShownAsync(article))

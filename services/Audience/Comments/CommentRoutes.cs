@@ -46,11 +46,11 @@ internal static class CommentRoutes
         inner.MapPost(ThreadQuery.Path, (ThreadQuery query, ThreadReader reader, CancellationToken cancellation) =>
             reader.ReadAsync(query, waiting: [], cancellation)
         );
-        inner.MapGet(QueueSize.Path, async (string? sections, WaitingReader waiting, CancellationToken cancellation) =>
-            ApiResponse.Respond(await waiting.CountAsync(sections, cancellation))
+        inner.MapGet(QueueSize.Path, (string? sections, WaitingReader waiting, CancellationToken cancellation) =>
+            waiting.CountAsync(sections, cancellation)
         );
-        inner.MapGet(WaitingItem.Path, async (WaitingReader waiting, CancellationToken cancellation) =>
-            ApiResponse.Respond(await waiting.ListAsync(cancellation))
+        inner.MapGet(WaitingItem.Path, (WaitingReader waiting, CancellationToken cancellation) =>
+            waiting.ListAsync(cancellation)
         );
         inner.MapPost(
             ExportedThread.Path,

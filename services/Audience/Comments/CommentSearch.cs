@@ -30,7 +30,7 @@ internal sealed class CommentSearch(
     }
 
     /// <summary>A page of the comments whose name or text has all the words.</summary>
-    public async Task<Result<DeskPage<Comment>>> FindAsync(
+    public async Task<DeskPage<Comment>> FindAsync(
         Func<string?, DocumentQuery<Comment>> selectAfter,
         string words,
         string? after,
@@ -45,11 +45,9 @@ internal sealed class CommentSearch(
             var batch = await comments.ListAsync(selectAfter(after) with { Limit = BatchSize }, default);
             var matches = batch.Where(comment => wanted.All(word => Has(comment, word))).ToList();
             var articles = await reach.FindAllAsync(matches.Select(comment => comment.ArticleId).Distinct());
-            if (!articles.Ok)
-                return articles.Problem;
             foreach (var match in matches)
             {
-                var article = articles.Value.GetValueOrDefault(match.ArticleId);
+                var article = articles.GetValueOrDefault(match.ArticleId);
                 if (reach.Includes(sections, article))
                     items.Add((match, article));
                 if (items.Count == DeskReach.PageSize)

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
 using Microsoft.Extensions.Options;
@@ -31,24 +32,22 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
     public async Task<Result<CommentedArticle>> FindAsync(string id, string? sections)
     {
         var found = await FindAllAsync([id]);
-        if (!found.Ok)
-            return found.Problem;
-        if (found.Value.GetValueOrDefault(id) is not { IsErased: false } article)
+        if (found.GetValueOrDefault(id) is not { IsErased: false } article)
             return new Problem("There is no such article, or it was never published.", StatusCodes.Status404NotFound);
         return Includes(sections, article) ? article : SectionLimit.DescribeRefusal(sections!);
     }
 
-    public async Task<Result<Dictionary<string, CommentedArticle>>> FindAllAsync(IEnumerable<string?> ids) =>
+    public async Task<Dictionary<string, CommentedArticle>> FindAllAsync(IEnumerable<string?> ids) =>
         ids.OfType<string>().ToList() is [_, ..] some
-            ? await rendering.FindCommentedAsync(some, default)
-            : new Dictionary<string, CommentedArticle>();
+            ? await rendering.FindCommentedAsync(some, default).RequireAsync()
+            : [];
 
     /// <summary>Reads records until those within a limit fill a page.</summary>
     /// <param name="read">Reads <see cref="BatchSize"/> records after a key.</param>
     /// <param name="getKey">The key by which they are sorted.</param>
     /// <param name="after">The key of the last record of the page before.</param>
     /// <param name="sections">The caller's limit.</param>
-    public async Task<Result<DeskPage<T>>> ReadPageAsync<T>(
+    public async Task<DeskPage<T>> ReadPageAsync<T>(
         Func<string?, Task<IReadOnlyList<T>>> read,
         Func<T, string?> getKey,
         string? after,
@@ -61,14 +60,12 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
         {
             var batch = await read(after);
             var articles = await FindAllAsync(batch.Select(record => record.ArticleId));
-            if (!articles.Ok)
-                return articles.Problem;
             foreach (var record in batch)
             {
                 if (items.Count == PageSize)
                     return new DeskPage<T>(items, after);
                 after = getKey(record);
-                var article = articles.Value.GetValueOrDefault(record.ArticleId ?? "");
+                var article = articles.GetValueOrDefault(record.ArticleId ?? "");
                 if (Includes(sections, article))
                     items.Add((record, article));
             }

@@ -2,6 +2,7 @@ using System.Net;
 using Broadsheet.Audience.Account;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.People;
 using Broadsheet.Mail;
 using Broadsheet.Site.Comments;
@@ -73,17 +74,15 @@ internal sealed class MessageInbox(
             after,
             sections
         );
-        return page.Then<MessageList>(found => new MessageList(
-            [.. found.Items.Select(item => Describe(item.Record, item.Article))],
-            found.Next
-        ));
+        return new MessageList([.. page.Items.Select(item => Describe(item.Record, item.Article))], page.Next);
     }
 
     public async Task<Result<MessageDetails>> FindAsync(string id, string? sections)
     {
         if (await messages.FindAsync(id, default) is not { Order: not null } message)
             return Missing;
-        var article = await reach.FindAsync(message.ArticleId ?? "", sections);
+        // Only a section limit needs the article.
+        var article = await reach.FindAsync(message.ArticleId ?? "", sections).CatchOutageAsync();
         if (article.Ok || sections is null)
             return Describe(message, article.Value);
         return article.Problem.Status == StatusCodes.Status404NotFound ? Missing : article.Problem;

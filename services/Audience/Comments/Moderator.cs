@@ -31,14 +31,12 @@ internal sealed class Moderator(
             return unexplained;
         var found = await comments.ListAsync(new(Comment.ById.In(order.Ids)), default);
         var articles = await reach.FindAllAsync(found.Select(comment => comment.ArticleId));
-        if (!articles.Ok)
-            return articles.Problem;
 
         var outcomes = new List<CommentOutcome>();
         foreach (var id in order.Ids.Distinct())
         {
             var comment = found.FirstOrDefault(one => one.Id == id && one.HasWords());
-            var article = articles.Value.GetValueOrDefault(comment?.ArticleId ?? "");
+            var article = articles.GetValueOrDefault(comment?.ArticleId ?? "");
             var problem = comment is null ? CommentLister.Missing : CheckSection(sections, article);
             problem ??= await ApplyAsync(comment!, article?.Id ?? comment!.ArticleId, order);
             outcomes.Add(new(id, problem?.Status ?? StatusCodes.Status200OK, problem?.Detail));

@@ -1,6 +1,7 @@
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Members;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site.Comments;
 
 namespace Broadsheet.Audience.Comments;
@@ -17,7 +18,7 @@ internal sealed class ThreadAccess(
     /// <summary>The article, if the reader gets its comments; otherwise null.</summary>
     public async Task<CommentedArticle?> FindReadableAsync(string? articleId)
     {
-        var article = (await articles.FindAsync(articleId ?? "", sections: null)).Value;
+        var article = await articles.FindAsync(articleId ?? "", sections: null).OrNullIfMissingAsync();
         if (article is null || !threads.IsOffered(article) || !MayRead(article))
             return null;
         return (await threads.FindAsync(article.Id)).Mode == ThreadMode.Hidden ? null : article;
@@ -26,7 +27,7 @@ internal sealed class ThreadAccess(
     /// <summary>The article, or the reason why the reader cannot write. A guest may, once signed in.</summary>
     public async Task<(CommentedArticle? Article, FormRefusal? Refusal)> FindWritableAsync(string? articleId)
     {
-        var found = await articles.FindAsync(articleId ?? "", sections: null);
+        var found = await articles.FindAsync(articleId ?? "", sections: null).CatchOutageAsync();
         if (found.Problem?.Status == StatusCodes.Status503ServiceUnavailable)
             return (null, new(CommentNotice.TryLater));
         return await FindObstacleAsync(found.Value) is { } notice ? (null, new(notice)) : (found.Value, null);

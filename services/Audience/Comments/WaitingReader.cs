@@ -22,35 +22,28 @@ internal sealed class WaitingReader(
     };
 
     /// <summary>The size of the queue. Within a section limit, it counts among the newest comments only.</summary>
-    public async Task<Result<QueueSize>> CountAsync(string? sections, CancellationToken cancellation)
+    public async Task<QueueSize> CountAsync(string? sections, CancellationToken cancellation)
     {
         if (sections is null)
             return new QueueSize(await comments.CountAsync(new(Comment.ByQueueKey.GreaterThan("")), cancellation));
 
         var queued = await comments.ListAsync(Queue, cancellation);
         var articles = await reach.FindAllAsync(queued.Select(comment => comment.ArticleId).Distinct());
-        if (!articles.Ok)
-            return articles.Problem;
-        return new QueueSize(
-            queued.Count(one => reach.Includes(sections, articles.Value.GetValueOrDefault(one.ArticleId)))
-        );
+        return new QueueSize(queued.Count(one => reach.Includes(sections, articles.GetValueOrDefault(one.ArticleId))));
     }
 
-    public async Task<Result<List<WaitingItem>>> ListAsync(CancellationToken cancellation)
+    public async Task<List<WaitingItem>> ListAsync(CancellationToken cancellation)
     {
         var listed = await comments.ListAsync(Queue, cancellation);
         var queued = listed.Where(comment => comment.HoldReason != HoldReason.Imported).ToList();
         var open = await messages.ListAsync(MessageInbox.Select(false, null) with { Limit = Newest }, cancellation);
         var articles = await reach.FindAllAsync(queued.Concat<IReaderRecord>(open).Select(one => one.ArticleId));
-        if (!articles.Ok)
-            return articles.Problem;
         return queued
             .Select(comment => new WaitingItem(false, GetSection(comment), comment.QueuedAt!.Value))
             .Concat(open.Select(message => new WaitingItem(true, GetSection(message), message.Created)))
             .DistinctBy(item => (item.IsMessage, item.Section))
             .ToList();
 
-        string GetSection(IReaderRecord record) =>
-            articles.Value.GetValueOrDefault(record.ArticleId ?? "")?.Section ?? "";
+        string GetSection(IReaderRecord record) => articles.GetValueOrDefault(record.ArticleId ?? "")?.Section ?? "";
     }
 }

@@ -27,16 +27,15 @@ internal sealed class MailPreviews(
         if (site.Value.FindNewsletter(order.Newsletter) is not { } newsletter)
             return SendingDesk.UnknownNewsletter;
         var stories = order.ArticleId is { } id
-            ? new List<NewStory> { new(id) }
+            ? [new(id)]
             : await digests.ListStoriesAsync(newsletter, time.Now(), default);
-        if (!stories.Ok)
-            return stories.Problem;
+
         var message = await rendering.RenderMessageAsync(
             new(
                 order.ArticleId is null ? MessageKind.Digest : MessageKind.Article,
                 site.Value.GetEditionLanguage(newsletter.Language),
                 [newsletter.Id],
-                [.. stories.Value.Select(story => story.Id)],
+                [.. stories.Select(story => story.Id)],
                 Token: "test"
             )
             {

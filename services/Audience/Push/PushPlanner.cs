@@ -3,6 +3,7 @@ using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
@@ -35,18 +36,21 @@ internal sealed class PushPlanner(
         var (now, isOnHold) = (time.Now(), await hold.IsOnAsync(stopping));
         foreach (var language in site.Value.Editions.Select(edition => edition.Language).Prepend(site.Value.Language))
         {
-            var found = await rendering.ListNewStoriesAsync(
-                new(language, now - Window, now.AddMinutes(1)) { IncludesBreaking = true },
-                stopping
-            );
-            var stories = found.Value ?? throw new HttpRequestException(found.Problem!.Detail);
+            var stories = await rendering
+                .ListNewStoriesAsync(
+                    new(language, now - Window, now.AddMinutes(1)) { IncludesBreaking = true },
+                    stopping
+                )
+                .RequireAsync();
             foreach (var story in stories.Where(story => story.Published >= now - Window))
                 await PlanAsync(story, language, isOnHold, stopping);
             // An older story is news from the moment at which it is marked as breaking.
             var older = stories
                 .Where(story => story.Published < now - Window && story.Published > now - DigestSchedule.MaxDelay)
                 .ToDictionary(story => story.Id);
-            var marked = (await timelines.ListAsync(older.Keys, stopping)).Value ?? [];
+            // Without Storage, the other editions are still planned, and a later run finds these.
+            if (await timelines.ListAsync(older.Keys, stopping).OrNullIfUnavailableAsync() is not { } marked)
+                continue;
             foreach (var article in marked.Where(article => article.BreakingSince >= now - Window))
                 await PlanAsync(
                     older[article.Id] with

@@ -4,6 +4,7 @@ using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
@@ -45,7 +46,7 @@ internal sealed class DigestPlanner(
     }
 
     /// <summary>The stories of a digest at a time, without those that the newsletter has had.</summary>
-    public async Task<Result<List<NewStory>>> ListStoriesAsync(
+    public async Task<List<NewStory>> ListStoriesAsync(
         NewsletterOptions newsletter,
         DateTimeOffset end,
         CancellationToken cancellation
@@ -67,18 +68,13 @@ internal sealed class DigestPlanner(
             start - DigestSchedule.MaxDelay,
             end
         );
-        var dated = await rendering.ListNewStoriesAsync(query, cancellation);
-        if (!dated.Ok)
-            return dated.Problem;
+        var dated = await rendering.ListNewStoriesAsync(query, cancellation).RequireAsync();
         // Feeds and agencies date their stories themselves. Only Storage knows when readers got them here.
-        var unsent = dated.Value.FindAll(story => !sent.Contains(story.Id));
-        var older = await timelines.ListAsync(
-            unsent.Where(story => story.Published < start).Select(story => story.Id),
-            cancellation
-        );
-        if (!older.Ok)
-            return older.Problem;
-        var late = older.Value.Where(article => article.Released >= start).Select(article => article.Id).ToHashSet();
+        var unsent = dated.FindAll(story => !sent.Contains(story.Id));
+        var older = await timelines
+            .ListAsync(unsent.Where(story => story.Published < start).Select(story => story.Id), cancellation)
+            .RequireAsync();
+        var late = older.Where(article => article.Released >= start).Select(article => article.Id).ToHashSet();
         var stories = unsent.FindAll(story => story.Published >= start || late.Contains(story.Id));
         // No reader's digest can show more of one section, whichever others the reader follows.
         var kept = stories
@@ -97,8 +93,7 @@ internal sealed class DigestPlanner(
     {
         if (await readers.CountAsync(Reader.SelectSubscribers(newsletter.Id), stopping) == 0)
             return;
-        var found = await ListStoriesAsync(newsletter, due, stopping);
-        if ((found.Value ?? throw new HttpRequestException(found.Problem!.Detail)) is not [_, ..] stories)
+        if (await ListStoriesAsync(newsletter, due, stopping) is not [_, ..] stories)
             return;
         var digest = new Sending
         {

@@ -1,6 +1,7 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
@@ -54,8 +55,12 @@ internal sealed class ScheduleFollower(
     public async Task<bool> TryFollowAsync(IEnumerable<Sending> listed, CancellationToken cancellation)
     {
         var waiting = listed.Where(MailSchedule.IsWaiting).ToLookup(sending => sending.Articles);
-        var found = await timelines.ListAsync(waiting.Select(same => same.Key), cancellation);
-        foreach (var article in found.Value ?? [])
+        var found = await timelines
+            .ListAsync(waiting.Select(same => same.Key), cancellation)
+            .OrNullIfUnavailableAsync();
+        if (found is null)
+            return false;
+        foreach (var article in found)
         foreach (var seen in waiting[article.Id].Where(one => MailSchedule.Follow(one, article, time.Now()) != one))
             // An order that came meanwhile is newer than this timeline.
             await sendings.ChangeAsync(
@@ -66,6 +71,6 @@ internal sealed class ScheduleFollower(
                         : known,
                 cancellation
             );
-        return found.Ok;
+        return true;
     }
 }

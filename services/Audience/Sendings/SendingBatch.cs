@@ -3,6 +3,7 @@ using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -296,7 +297,7 @@ internal sealed class SendingBatch(
             return null;
         }
         // A kill that is accepted while Storage is down reaches Rendering only later, and mail cannot be recalled.
-        if (!(await timelines.ListAsync(articleIds.Take(1), CancellationToken.None)).Ok)
+        if (await timelines.ListAsync(articleIds.Take(1), CancellationToken.None).OrNullIfUnavailableAsync() is null)
         {
             Stop(SendingObstacle.RenderingDown);
             return null;
@@ -311,7 +312,7 @@ internal sealed class SendingBatch(
             // Until it has begun, another wording is one from before the order.
             NoteTime = sending.IsBegun ? sending.NoteTime : null,
         };
-        var message = await rendering.RenderMessageAsync(order, CancellationToken.None);
+        var message = await rendering.RenderMessageAsync(order, CancellationToken.None).CatchOutageAsync();
         if (message.Problem is { Status: not StatusCodes.Status404NotFound })
             Stop(SendingObstacle.RenderingDown);
         // A reader who follows only some sections may have lost all stories, while the others have not.

@@ -45,7 +45,8 @@ internal sealed class MergedDescription(
         var document = JsonNode.Parse(await own.Value)!;
         foreach (var module in others)
         {
-            var part = (await client.ReadDescriptionAsync(module)).Value ?? parts.GetValueOrDefault(module.Service);
+            var part = await client.ReadDescriptionAsync(module).OrNullIfUnavailableAsync()
+                ?? parts.GetValueOrDefault(module.Service);
             if (part is null)
             {
                 var info = document["info"]!;

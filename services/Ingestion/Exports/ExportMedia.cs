@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
 using Broadsheet.Site;
 
@@ -33,7 +34,7 @@ internal sealed class ExportMedia(
     public bool IsKnown(string id) => output.Ids.Contains(GetKey(id));
 
     /// <summary>The URLs of the files with these ids. The report names missing ones under their owner.</summary>
-    /// <exception cref="HttpRequestException">Storage is down.</exception>
+    /// <exception cref="OutageException">Storage is down.</exception>
     public async Task<Dictionary<string, string>> CopyAsync(
         IEnumerable<string> ids,
         string owner,
@@ -59,13 +60,12 @@ internal sealed class ExportMedia(
         {
             if (video.MediaId is not { } id || !urlsById.ContainsKey(id))
                 continue;
-            var opened = await storage.OpenPosterAsync(id, cancellation);
-            if (IsMissing(opened.Problem))
+            using var response = await storage.OpenPosterAsync(id, cancellation).OrNullIfMissingAsync();
+            if (response is null)
             {
                 await output.NoteAsync(owner, $"the poster of the video {id} is left out. Export again to get it.");
                 continue;
             }
-            using var response = opened.GetOrThrow();
             var path = response.Content.Headers.ContentLocation!.OriginalString;
             if (output.Ids.Add(GetKey(GetPosterId(video))))
                 await WriteAsync(path, response, cancellation);
@@ -94,19 +94,16 @@ internal sealed class ExportMedia(
 
     private static string GetKey(string id) => "file " + id;
 
-    private static bool IsMissing(Problem? problem) =>
-        problem?.Status is StatusCodes.Status404NotFound or StatusCodes.Status410Gone;
-
     private async Task<string?> CopyAsync(string id, string owner, CancellationToken cancellation)
     {
         output.Ids.Add(GetKey(id));
         var opened = await storage.OpenFileAsync(id, cancellation);
-        if (IsMissing(opened.Problem))
+        if (opened.Problem?.Status is StatusCodes.Status404NotFound or StatusCodes.Status410Gone)
         {
-            await output.NoteAsync(owner, await DescribeMissingAsync(id, opened.Problem!, cancellation));
+            await output.NoteAsync(owner, await DescribeMissingAsync(id, opened.Problem, cancellation));
             return null;
         }
-        using var response = opened.GetOrThrow();
+        using var response = opened.Value ?? throw new OutageException(opened.Problem!);
         var path = response.Content.Headers.ContentLocation!.OriginalString;
         var entry = await catalog.FindAsync(id, cancellation);
         // Any name leads to a document, and readers know the one in the library.
@@ -137,7 +134,7 @@ internal sealed class ExportMedia(
     {
         var entry = await catalog.FindAsync(id, cancellation);
         var file = entry?.FileName is { } name ? $"“{name}” ({id})" : id;
-        var statuses = (await files.ListStatusesAsync([id], cancellation)).GetOrThrow();
+        var statuses = await files.ListStatusesAsync([id], cancellation).RequireAsync();
         var conversion = rules.HasEnded(id) ? null : statuses.FirstOrDefault()?.Conversion;
         var reason = conversion switch
         {

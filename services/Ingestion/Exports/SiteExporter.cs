@@ -35,12 +35,12 @@ internal sealed class SiteExporter(
 
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(30);
 
-    /// <exception cref="HttpRequestException">A service is down.</exception>
+    /// <exception cref="OutageException">A service is down.</exception>
     public async Task WriteAsync(ExportTar tar, ExportOutput output, CancellationToken cancellation)
     {
         // Each service is asked before the first byte is sent, so that an outage gets a clear response.
-        var first = (await storage.ReadArticlesAsync(null, cancellation)).GetOrThrow();
-        var markdown = (await rendering.ListPageFilesAsync(cancellation)).GetOrThrow();
+        var first = await storage.ReadArticlesAsync(null, cancellation).RequireAsync();
+        var markdown = await rendering.ListPageFilesAsync(cancellation).RequireAsync();
         output.Status = output.Status with { Total = first.Total ?? 0 };
         if (configuration.HasAudience())
         {
@@ -64,7 +64,7 @@ internal sealed class SiteExporter(
             await AddOwnRedirectsAsync(page, media, output);
         await AddOwnRedirectsAsync(RedirectExporter.ListMovedTerms(site.Value), media, output);
         // The media may take hours, in which an article that is already written may be taken down.
-        var changed = (await storage.ReadArticlesAsync(position, cancellation)).GetOrThrow();
+        var changed = await storage.ReadArticlesAsync(position, cancellation).RequireAsync();
         await WriteArticlesAsync(changed, position, articles, cancellation);
         await output.CompleteAsync(cancellation);
     }
@@ -100,7 +100,7 @@ internal sealed class SiteExporter(
         {
             await WriteWithCommentsAsync(page.Articles, exporter, cancellation);
             after = page.Next;
-            page = (await storage.ReadArticlesAsync(after, cancellation)).GetOrThrow();
+            page = await storage.ReadArticlesAsync(after, cancellation).RequireAsync();
         }
         return after;
     }
@@ -113,7 +113,7 @@ internal sealed class SiteExporter(
 
     private async Task CopyListAsync(string list, string name, ExportTar tar, CancellationToken cancellation)
     {
-        using var response = (await audience.OpenCsvAsync(list, cancellation)).GetOrThrow();
+        using var response = await audience.OpenCsvAsync(list, cancellation).RequireAsync();
         await tar.AddAsync(
             name,
             file => response.Content.CopyToAsync(file, cancellation).WaitAsync(ListTimeout, cancellation),
@@ -131,9 +131,11 @@ internal sealed class SiteExporter(
         var listed = await pages.ListAsync(sections: null, cancellation);
         foreach (var page in markdown.UnionBy(listed.Pages, one => one.Path).OrderBy(one => one.Path.Length))
         {
-            var found = page.IsFile ? page : await pages.FindAsync(page.Id, sections: null, cancellation);
-            if (found.Problem?.Status != StatusCodes.Status404NotFound)
-                await exporter.AddAsync(found.GetOrThrow(), cancellation);
+            var found = page.IsFile
+                ? page
+                : await pages.FindAsync(page.Id, sections: null, cancellation).OrNullIfMissingAsync();
+            if (found is not null)
+                await exporter.AddAsync(found, cancellation);
         }
     }
 
@@ -155,7 +157,7 @@ internal sealed class SiteExporter(
             {
                 var rest = articles.Skip(place).Select(one => one.Article).OfType<Article>();
                 threads = new(
-                    (await comments.ExportAsync(rest.Select(CommentedArticle.From), cancellation)).GetOrThrow()
+                    await comments.ExportAsync(rest.Select(CommentedArticle.From), cancellation).RequireAsync()
                 );
             }
             await exporter.AddAsync(exported, threads.Dequeue(), cancellation);
@@ -169,10 +171,10 @@ internal sealed class SiteExporter(
         do
         {
             var query = new MediaQuery("", null, null, after, LibraryPageSize);
-            var page = (await library.ListAsync(query, null, cancellation)).GetOrThrow();
+            var page = await library.ListAsync(query, null, cancellation);
             var unused = page.Items.Select(file => file.Id).Where(id => !media.IsKnown(id)).ToList();
             // The library itself takes every file for online while Storage is down.
-            var statuses = (await files.ListStatusesAsync(unused, cancellation)).GetOrThrow();
+            var statuses = await files.ListStatusesAsync(unused, cancellation).RequireAsync();
             var offline = statuses.Where(status => status.IsWithdrawn).Select(status => status.Id);
             await media.CopyAsync(unused.Except(offline), "Media library", cancellation);
             after = page.Next;

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
@@ -204,7 +205,7 @@ internal sealed class DryRun(
             );
         }
         // The worker repeats the dry run until Rendering is back.
-        catch (HttpRequestException outage)
+        catch (OutageException outage)
         {
             await lease.ChangeAsync(known => known with { Status = known.Status with { Error = outage.Message } });
             throw;

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Web;
 
@@ -91,14 +92,14 @@ internal static class ExportFile
     )
     {
         file.Position = 0;
-        if (await uploads.CopyAsync(id, Recording.MaxBytes, file, cancellation) is not null)
+        if (await uploads.CopyAsync(id, Recording.MaxBytes, file, cancellation).CatchOutageAsync() is not null)
             return new Problem(
                 "The upload could not be read. Nothing was imported. Send the request again.",
                 503
             ).WithCode("incomplete");
         file.Position = 0;
         // If this fails, the upload expires.
-        await uploads.DeleteAsync(id, cancellation);
+        _ = await uploads.DeleteAsync(id, cancellation).CatchOutageAsync();
         return null;
     }
 

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
@@ -55,7 +56,7 @@ internal sealed class ExposureFinder(
         )
             return null;
         // While Storage does not answer, a needless warning is better than none.
-        var article = (await storage.FindStateAsync(id, cancellation)).Value?.Article;
+        var article = (await storage.FindStateAsync(id, cancellation).OrNullIfUnavailableAsync())?.Article;
         // The import itself restricts an article that nobody has edited.
         if (
             post.Target == ImportTarget.Article

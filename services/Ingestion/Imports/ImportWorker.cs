@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
@@ -132,6 +133,10 @@ internal sealed partial class ImportWorker(
         {
             await using var scope = scopes.CreateAsyncScope();
             return await scope.ServiceProvider.GetRequiredService<ExportSpooler>().SpoolAsync(file, lease);
+        }
+        catch (OutageException outage)
+        {
+            return outage.Problem with { Detail = $"Nothing was imported. {outage.Message}" };
         }
         catch (Exception exception) when (!lease.Token.IsCancellationRequested)
         {

@@ -272,18 +272,11 @@ internal static class ImportsApi
         CancellationToken cancellation
     )
     {
-        try
-        {
-            var added = imports.AddFileAsync(id, file, request.Body, cancellation);
-            // The sender reads no response before it has sent everything.
-            if (!(await added).Ok)
-                await request.Body.CopyToAsync(Stream.Null, cancellation);
-            return await RespondAsync(added);
-        }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
-        {
-            return MediaClient.Unavailable.ToHttpResult();
-        }
+        var added = imports.AddFileAsync(id, file, request.Body, cancellation);
+        // The sender reads no response before it has sent everything.
+        if (!(await added).Ok)
+            await request.Body.CopyToAsync(Stream.Null, cancellation);
+        return await RespondAsync(added);
     }
 
     private static async Task<Results<Ok<T>, ProblemHttpResult>> RespondAsync<T>(Task<Result<T>> outcome)

@@ -71,9 +71,7 @@ internal sealed class ListImporter(
             await placer.RememberAsync(posts.Where((_, at) => results[at].Ok), cancellation);
         var known = new List<(string Title, string Url)>();
         foreach (var (post, result) in posts.Zip(results))
-            if (result.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
-                throw new HttpRequestException(outage.Detail);
-            else if (!result.Ok)
+            if (!result.Ok)
                 tally.Notes.Add(new(ImportNote.Lost, post.Article.Headline, result.Problem.Detail));
             else if (post.MissingMedia < post.Place?.MissingMedia)
             {

@@ -1,6 +1,7 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -10,7 +11,7 @@ namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>
 /// Puts the media files of an archive into the media library, and remembers them by their old URL. Its methods throw
-/// <see cref="HttpRequestException"/> while Storage is down.
+/// <see cref="OutageException"/> while Storage is down.
 /// </summary>
 internal sealed class MediaKeeper(
     PictureUploader pictures,
@@ -113,8 +114,6 @@ internal sealed class MediaKeeper(
         var stored = file.IsPicture()
             ? await StorePictureAsync(file, content, cancellation)
             : await StoreRecordingAsync(file, content, cancellation);
-        if (stored.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
-            throw new HttpRequestException(outage.Detail);
         if (!stored.Ok)
             return file with
             {

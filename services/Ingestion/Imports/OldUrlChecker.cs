@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 
@@ -42,7 +43,9 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
                 .Chunk(UrlsPerRequest)
         )
             if (
-                await rendering.ListTargetsAsync([.. paths.Select(path => FormerUrl.ToKey(path)!)], cancellation) is
+                await rendering
+                    .ListTargetsAsync([.. paths.Select(path => FormerUrl.ToKey(path)!)], cancellation)
+                    .OrNullIfUnavailableAsync() is
                 { } targets
             )
                 forecast.AddLists(paths.Where((_, at) => targets[at].Location is not null));
@@ -101,11 +104,11 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
         {
             var keys = Array.ConvertAll(part, url => url.Key);
             // The first request after a start is slow.
-            var targets = await rendering.ListTargetsAsync(keys, cancellation)
-                ?? await rendering.ListTargetsAsync(keys, cancellation);
+            var targets = await rendering.ListTargetsAsync(keys, cancellation).OrNullIfUnavailableAsync()
+                ?? await rendering.ListTargetsAsync(keys, cancellation).OrNullIfUnavailableAsync();
             isDown = targets is null;
             if (!isDown)
-                pageFiles ??= (await rendering.ListPageFilesAsync(cancellation))
+                pageFiles ??= (await rendering.ListPageFilesAsync(cancellation).OrNullIfUnavailableAsync())
                     ?.Select(file => FormerUrl.ToKey(StaticPage.GetUrl(file.Path)))
                     .ToHashSet();
             notes.AddRange(

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
 
 namespace Broadsheet.Ingestion.Imports;
@@ -14,7 +15,7 @@ internal sealed class OmissionReporter(MediaCatalog catalog, MediaClient storage
     // A few clips are worth the wait. An archive can take days, and must not keep the import open.
     private int pollsLeft = 60;
 
-    /// <exception cref="HttpRequestException">Storage is down.</exception>
+    /// <exception cref="OutageException">Storage is down.</exception>
     public async Task<List<ImportNote>> ListNotesAsync(IEnumerable<ImportMedium> files, CancellationToken cancellation)
     {
         var stored = files.Where(file => file.Stored?.MediaId is not null).ToList();
@@ -48,11 +49,9 @@ internal sealed class OmissionReporter(MediaCatalog catalog, MediaClient storage
     {
         while (true)
         {
-            var statuses = await storage.ListStatusesAsync(ids, cancellation);
-            if (!statuses.Ok)
-                throw new HttpRequestException(statuses.Problem.Detail);
-            if (pollsLeft == 0 || !statuses.Value.Any(IsAwaited))
-                return statuses.Value;
+            var statuses = await storage.ListStatusesAsync(ids, cancellation).RequireAsync();
+            if (pollsLeft == 0 || !statuses.Any(IsAwaited))
+                return statuses;
             pollsLeft--;
             await Task.Delay(PollInterval, time, cancellation);
         }

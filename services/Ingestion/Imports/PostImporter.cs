@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Clients.Newsroom;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -167,7 +168,7 @@ internal sealed class PostImporter(
         {
             var drafts = due.ConvertAll(post => ToDraft(post) with { IsReplacement = FindSent(post) is not null });
             if (await newsroom.ImportDraftsAsync(drafts, cancellation) is { } problem)
-                throw new HttpRequestException(problem.Detail);
+                throw new OutageException(problem);
             await Task.WhenAll(due.Select(RememberAsync));
             due.FindAll(post => FindSent(post) is not null).ForEach(tally.NoteLateMedia);
         }

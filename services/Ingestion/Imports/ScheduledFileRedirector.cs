@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
@@ -60,7 +61,7 @@ internal sealed class ScheduledFileRedirector(
     {
         foreach (var waiting in await imported.ListAsync(ImportedItem.SelectByPrefix(Prefix), stopping))
         {
-            var state = (await storage.FindStateAsync(waiting.ArticleId!, stopping)).Value;
+            var state = await storage.FindStateAsync(waiting.ArticleId!, stopping).OrNullIfMissingAsync();
             if (state?.Article.IsErased() == true)
                 await imported.RemoveAsync(waiting.Id, stopping);
             else if (state is { State: ArticleStates.Published, Article: { RestrictedTo: null } article })

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site.Comments;
 using Broadsheet.Stores.Documents;
@@ -43,7 +44,7 @@ internal sealed class ThreadImporter(
     }
 
     /// <summary>Imports a batch, and returns the job's counts after it.</summary>
-    /// <exception cref="HttpRequestException">Audience or Rendering is down. The batch can be sent again.</exception>
+    /// <exception cref="OutageException">Audience or Rendering is down. The batch can be sent again.</exception>
     public async Task<ImportCommentCounts> ImportAsync(
         ImportJob job,
         CommentBatch batch,
@@ -64,13 +65,11 @@ internal sealed class ThreadImporter(
         {
             Withdrawn = [.. open.SelectMany(match => match.ListWithdrawn())],
         };
-        var result = await audience.ImportAsync(request, cancellation);
-        if (!result.Ok)
-            throw new HttpRequestException(result.Problem.Detail);
+        var result = await audience.ImportAsync(request, cancellation).RequireAsync();
         await Task.WhenAll(
             open.Where(match => match.ListNewSources().Any()).Select(match => RememberAsync(match, cancellation))
         );
-        return Report(job, batch, matches, result.Value, notes);
+        return Report(job, batch, matches, result, notes);
     }
 
     // Most posts of an archive are closed, have no comments, and are closed by their age here. Those need no record.

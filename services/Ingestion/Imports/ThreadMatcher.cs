@@ -79,8 +79,7 @@ internal sealed class ThreadMatcher(
     {
         if (threads.Count == 0)
             return [];
-        var targets = await rendering.ListTargetsAsync(threads.ConvertAll(thread => thread.UrlKey!), cancellation)
-            ?? throw new HttpRequestException(RenderingProbe.Unanswered.Detail);
+        var targets = await rendering.ListTargetsAsync(threads.ConvertAll(thread => thread.UrlKey!), cancellation);
         return threads
             .Zip(targets, (thread, target) => target.ArticleId is { } id ? new ThreadMatch(thread, id, []) : null)
             .OfType<ThreadMatch>();

@@ -47,7 +47,7 @@ internal static class AddressApi
         // The first and the last step of a restore.
         api.MapPost("/site/address/restore", RestoreAsync).ExcludeFromDescription();
         api.MapPost("/site/address/check", async (AddressKeeper keeper, CancellationToken cancellation) =>
-                Respond(await keeper.CheckAsync(cancellation))
+                TypedResults.Ok(await keeper.CheckAsync(cancellation))
             )
             .ExcludeFromDescription();
     }

@@ -32,23 +32,16 @@ internal sealed partial class AddressKeeper(
         if (hasChecked)
             return;
         await first.NoteDoubtAsync(stopping);
-        if ((await CheckAsync(stopping)).Problem is { } problem)
-            throw new HttpRequestException(problem.Detail);
+        await CheckAsync(stopping);
         hasChecked = true;
     }
 
     /// <summary>Notes the present address. A site that has nobody to send to moves there without a question.</summary>
-    public async Task<Result<AddressReport>> CheckAsync(CancellationToken cancellation)
+    public async Task<AddressReport> CheckAsync(CancellationToken cancellation)
     {
         var report = await ChangeAsync(record => record, cancellation);
-        if (report.Role == SiteRole.Undecided)
-        {
-            var senders = await ListSendersInUseAsync(cancellation);
-            if (!senders.Ok)
-                return senders.Problem;
-            if (senders.Value is [])
-                return await ChangeAsync(record => AddressRules.Move(record, site.Value), cancellation);
-        }
+        if (report.Role == SiteRole.Undecided && await ListSendersInUseAsync(cancellation) is [])
+            return await ChangeAsync(record => AddressRules.Move(record, site.Value), cancellation);
         return report.Role == SiteRole.Original ? report : Announce(report);
     }
 
@@ -78,16 +71,18 @@ internal sealed partial class AddressKeeper(
     public Task RestoreAsync(AddressRecord restored, CancellationToken cancellation) =>
         ChangeAsync(own => AddressRules.Visit(AddressRules.Restore(own, restored), site.Value), cancellation);
 
-    private async Task<Result<List<string>>> ListSendersInUseAsync(CancellationToken cancellation)
+    private async Task<List<string>> ListSendersInUseAsync(CancellationToken cancellation)
     {
         var names = await Sender.ListInUseAsync(services, cancellation);
         var others = modules.ListServicesExcept(ServiceOptions.IngestionName);
         foreach (var service in others.Where(service => service.BackupPath is not null))
         {
-            var found = await client.ListSendersInUseAsync(service, cancellation);
-            if (!found.Ok)
-                return new Problem($"The service {service.Name} is not responding, so sending stays on hold.", 503);
-            names.AddRange(found.Value);
+            var found = await client.ListSendersInUseAsync(service, cancellation).OrNullIfUnavailableAsync();
+            if (found is null)
+                throw new OutageException(
+                    new($"The service {service.Name} is not responding, so sending stays on hold.")
+                );
+            names.AddRange(found);
         }
         return names;
     }

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Publication.Fronts;
@@ -44,9 +45,10 @@ internal sealed class FrontReporter(FrontStore store, RenderingServiceClient ren
     {
         var now = time.Now();
         var preview = await PreviewAsync(
-            new(front.Id, front.Draft, now, NeedsPage: false) { Blocks = front.Blocks },
-            cancellation
-        );
+                new(front.Id, front.Draft, now, NeedsPage: false) { Blocks = front.Blocks },
+                cancellation
+            )
+            .CatchOutageAsync();
         if (!preview.Ok && front.Version == 1)
             return preview.Problem;
         var (live, planned) = (front.FindLive(now), front.ListPlanned(now));

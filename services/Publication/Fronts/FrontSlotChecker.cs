@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
@@ -52,10 +53,8 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
     {
         if (records.Find<PictureRule>(SiteRecordKinds.Picture, picture.MediaId!)?.RightsEnd <= time.GetUtcNow())
             return true;
-        var statuses = await storage.Media.ListStatusesAsync([picture.MediaId!], cancellation);
-        return (statuses.Value ?? throw new HttpRequestException(statuses.Problem!.Detail)).Any(status =>
-            status.IsWithdrawn || !status.IsStored
-        );
+        var statuses = await storage.Media.ListStatusesAsync([picture.MediaId!], cancellation).RequireAsync();
+        return statuses.Any(status => status.IsWithdrawn || !status.IsStored);
     }
 
     private async Task<Result<FrontSlot>> CheckAsync(
@@ -112,11 +111,8 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
         var missing = new Problem("there is no article with this id.").WithCode("article.offSite");
         if (id.Length != IdLength || !id.All(char.IsAsciiLetterOrDigit))
             return missing;
-        var found = await storage.FindSettledStateAsync(id, cancellation);
-        if (found.Value is not { } state)
-            return found.Problem!.Status is StatusCodes.Status404NotFound or StatusCodes.Status410Gone
-                ? missing
-                : found.Problem;
+        if (await storage.FindSettledStateAsync(id, cancellation).OrNullIfMissingAsync() is not { } state)
+            return missing;
         if (state.State != ArticleStates.Published && !SectionLimit.Includes(sections, state.Article))
             return missing;
         return state.State is ArticleStates.Published or ArticleStates.Embargoed
@@ -132,28 +128,19 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
     {
         if (!Rendition.IsMediumId(id))
             return new Problem("give the id of an uploaded picture, 32 hexadecimal digits.");
-        try
+        var found = await storage.Media.FindAsync(id!, cancellation);
+        if (found.Value is not { } medium)
+            return found.Problem! with { Status = StatusCodes.Status400BadRequest };
+        var picture = new Picture
         {
-            var found = await storage.Media.FindAsync(id!, cancellation);
-            if (found.Value is not { } medium)
-                return found.Problem! with { Status = StatusCodes.Status400BadRequest };
-            var picture = new Picture
-            {
-                MediaId = medium.Id,
-                Width = medium.Width,
-                Height = medium.Height,
-                Colour = medium.Colour,
-                Focus = medium.Focus,
-            };
-            return await IsWithdrawnAsync(picture, cancellation)
-                ? new Problem("this picture left the site with its article. Choose another one.").WithCode(
-                    "picture.gone"
-                )
-                : picture;
-        }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
-        {
-            return MediaClient.Unavailable;
-        }
+            MediaId = medium.Id,
+            Width = medium.Width,
+            Height = medium.Height,
+            Colour = medium.Colour,
+            Focus = medium.Focus,
+        };
+        return await IsWithdrawnAsync(picture, cancellation)
+            ? new Problem("this picture left the site with its article. Choose another one.").WithCode("picture.gone")
+            : picture;
     }
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 
 namespace Broadsheet.Publication.Library;
@@ -12,8 +13,8 @@ internal sealed class ArticleSections
 {
     private readonly Dictionary<string, string> pathsById = [];
 
-    /// <summary>Asks Storage, unless the caller has no limit. Status 503: no answer.</summary>
-    public static async Task<Result<ArticleSections>> FindAsync(
+    /// <summary>Asks Storage, unless the caller has no limit.</summary>
+    public static async Task<ArticleSections> FindAsync(
         StorageClient storage,
         IEnumerable<MediaEntry> entries,
         string? limit,
@@ -27,10 +28,8 @@ internal sealed class ArticleSections
         var ids = entries.SelectMany(ListMentions).Select(mention => mention.ArticleId).Distinct();
         foreach (var batch in ids.Chunk(ArticleFilter.MaxIds))
         {
-            var page = await storage.ListAsync(batch, cancellation);
-            if (!page.Ok)
-                return StorageClient.Unreachable;
-            foreach (var article in page.Value.Articles)
+            var page = await storage.ListAsync(batch, cancellation).RequireAsync();
+            foreach (var article in page.Articles)
                 found.pathsById[article.Id] = SectionLimit.ToPath(article.Section);
         }
         return found;

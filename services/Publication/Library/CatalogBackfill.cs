@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
@@ -44,10 +45,8 @@ internal sealed class CatalogBackfill(
     private async Task AddMissingAsync(CancellationToken stopping)
     {
         // Read whole before the slow work, which would outlast a cursor of the database.
-        var media = await storage.Media.ListAsync(stopping);
-        foreach (
-            var some in (media.Value ?? throw new HttpRequestException("Storage does not list its pictures.")).Chunk(4)
-        )
+        var media = await storage.Media.ListAsync(stopping).RequireAsync();
+        foreach (var some in media.Chunk(4))
             await Task.WhenAll(some.Select(AddAsync));
 
         async Task AddAsync(Medium medium)
@@ -55,12 +54,10 @@ internal sealed class CatalogBackfill(
             var known = await catalog.FindAsync(medium.Id, stopping);
             if (known is not (null or { SearchText: "", IsEdited: false }))
                 return;
-            var uses = await storage.ListMediumUsesAsync(medium.Id, stopping);
-            if (!uses.Ok)
-                throw new HttpRequestException(uses.Problem.Detail);
-            foreach (var use in Enumerable.Reverse(uses.Value))
+            var uses = await storage.ListMediumUsesAsync(medium.Id, stopping).RequireAsync();
+            foreach (var use in Enumerable.Reverse(uses))
                 await catalog.AddAsync(MediaEntry.From(medium, use), stopping);
-            if (uses.Value.Length == 0 && known is null)
+            if (uses.Length == 0 && known is null)
                 await catalog.AddAsync(MediaEntry.From(medium), stopping);
         }
     }

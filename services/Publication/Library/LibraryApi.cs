@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Stores;
@@ -77,8 +78,7 @@ internal static class LibraryApi
         var query = MediaQuery.Parse(request.Query);
         if (!query.Ok)
             return query.Problem.ToHttpResult();
-        var page = await library.ListAsync(query.Value, RequestActor.GetSections(request), cancellation);
-        return page.Ok ? Results.Ok(page.Value) : page.Problem.ToHttpResult();
+        return Results.Ok(await library.ListAsync(query.Value, RequestActor.GetSections(request), cancellation));
     }
 
     private static async Task<IResult> PatchAsync(
@@ -169,7 +169,7 @@ internal static class LibraryApi
     {
         var problem = await services.GetRequiredService<MediaClient>().DeleteUnusedAsync(id, cancellation);
         if (problem is { Status: not StatusCodes.Status409Conflict })
-            throw new HttpRequestException(problem.Detail);
+            throw new OutageException(problem);
         await services.GetRequiredService<MediaCatalog>().RemoveAsync(id, cancellation);
     }
 }

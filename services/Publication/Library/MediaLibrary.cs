@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
@@ -35,11 +36,7 @@ internal sealed class MediaLibrary(
         SiteRecordKinds.Settings,
     ];
 
-    public async Task<Result<MediaListPage>> ListAsync(
-        MediaQuery query,
-        string? sections,
-        CancellationToken cancellation
-    )
+    public async Task<MediaListPage> ListAsync(MediaQuery query, string? sections, CancellationToken cancellation)
     {
         var newest = new DocumentQuery<MediaEntry>([.. ListConditions(query)])
         {
@@ -56,9 +53,7 @@ internal sealed class MediaLibrary(
         {
             var page = await entries.ListAsync(search.And(MediaEntry.ByPosition.LessThan(after)), cancellation);
             var present = await ArticleSections.FindAsync(storage, page, sections, cancellation);
-            if (!present.Ok)
-                return present.Problem;
-            var visible = page.Select(present.Value.ApplyTo)
+            var visible = page.Select(present.ApplyTo)
                 .Where(entry => entry.IsVisibleTo(sections))
                 .Select(entry => entry.LimitTo(sections))
                 // The store has also searched the words of other sections.
@@ -84,9 +79,7 @@ internal sealed class MediaLibrary(
         if (await catalog.FindAsync(id, cancellation) is not { } stored)
             return MediaCatalog.DescribeMissing(id);
         var present = await ArticleSections.FindAsync(storage, [stored], sections, cancellation);
-        if (!present.Ok)
-            return present.Problem;
-        var entry = present.Value.ApplyTo(stored);
+        var entry = present.ApplyTo(stored);
         if (!entry.IsVisibleTo(sections))
             return MediaCatalog.DescribeMissing(id);
         var rule = (await store.FindAsync(SiteRecordKinds.Picture, id, cancellation))?.Read<PictureRule>();
@@ -107,12 +100,10 @@ internal sealed class MediaLibrary(
         if (await catalog.FindAsync(id, cancellation) is not { } stored)
             return MediaCatalog.DescribeMissing(id);
         var present = await ArticleSections.FindAsync(storage, [stored], sections, cancellation);
-        if (!present.Ok)
-            return present.Problem;
         return await catalog.EditAsync(
             id,
             version,
-            entry => patch.ApplyTo(present.Value.ApplyTo(entry).HideWordsFrom(sections)),
+            entry => patch.ApplyTo(present.ApplyTo(entry).HideWordsFrom(sections)),
             cancellation
         );
     }
@@ -235,7 +226,7 @@ internal sealed class MediaLibrary(
         CancellationToken cancellation
     ) =>
         some.Select(entry => entry.Id).ToList() is { Count: > 0 } ids
-        && (await storage.Media.ListStatusesAsync(ids, cancellation)).Value is { } statuses
+        && await storage.Media.ListStatusesAsync(ids, cancellation).OrNullIfUnavailableAsync() is { } statuses
             ? statuses.ToDictionary(status => status.Id)
             : [];
 

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 
 namespace Broadsheet.Publication.Library;
@@ -23,7 +24,7 @@ internal sealed partial class PictureCataloguer(
             // The source of a killed article may send it again, and must not bring erased words back.
             if (
                 missing.Count > 0
-                && (await storage.FindStateAsync(article.Id, cancellation)).Value?.Article.Kill is null
+                && (await storage.FindStateAsync(article.Id, cancellation).OrNullIfMissingAsync())?.Article.Kill is null
             )
                 await Task.WhenAll(missing.Select(entry => catalog.AddAsync(entry, cancellation)));
         }

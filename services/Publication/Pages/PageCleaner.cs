@@ -3,6 +3,7 @@ using Broadsheet.Content.Articles;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
@@ -149,7 +150,7 @@ internal sealed class PageCleaner(
             return text;
         var attached = await pictures.AttachPicturesAsync(text, cancellation, extraWait: MaxPictureWait);
         if (attached.ShouldRetry)
-            return new Problem("The page's pictures cannot be stored now. Send it again in a minute.", 503);
+            throw new OutageException(new("The page's pictures cannot be stored now. Send it again in a minute."));
         changes.AddRange(attached.Changes);
         if (attached.PendingPictures is not null)
             changes.Add("Some pictures did not arrive in time and are not shown. Save the page again to add them.");

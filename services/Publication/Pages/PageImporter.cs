@@ -22,7 +22,7 @@ internal sealed class PageImporter(
         CancellationToken cancellation
     )
     {
-        var files = pages.Count > 0 ? await probe.ListPageFilesAsync(cancellation) ?? [] : [];
+        var files = pages.Count > 0 ? await probe.ListPageFilesAsync(cancellation) : [];
         var outcomes = new List<Result<ImportedPage>>();
         foreach (var import in pages)
         {

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Site.Legal;
@@ -25,7 +26,7 @@ internal sealed class StaticPageEditor(
 
     public async Task<StaticPageList> ListAsync(string? sections, CancellationToken cancellation)
     {
-        var files = await probe.ListPageFilesAsync(cancellation);
+        var files = await probe.ListPageFilesAsync(cancellation).OrNullIfUnavailableAsync();
         var pages = (files ?? []).Select(file => file with { Body = null }).Concat(await ListStoredAsync(cancellation));
         return new([.. pages.Where(page => PageKeys.IsWithin(sections, page.Path, site.Value))], files is not null);
     }
@@ -183,9 +184,7 @@ internal sealed class StaticPageEditor(
     {
         if (sections is null || FormerUrl.Clean([.. urls?.OfType<string>() ?? []]) is not { } wanted)
             return null;
-        if (await probe.ListTakenAsync(new(wanted, StaticPage.GetUrl(key)), cancellation) is not { } taken)
-            return RenderingProbe.Unanswered;
-        return taken is [var url, ..]
+        return await probe.ListTakenAsync(new(wanted, StaticPage.GetUrl(key)), cancellation) is [var url, ..]
             ? new Problem(
                 $"formerUrls: {url} belongs to another page. Leave it out, or use a key without sections.",
                 403
@@ -242,8 +241,10 @@ internal sealed class StaticPageEditor(
             : new Problem("Somebody else has changed this page. Read it again, then repeat the change.", 412);
     }
 
+    // This only explains. Rendering itself prefers the file.
     private async Task<Problem?> FindFileAsync(string key, CancellationToken cancellation) =>
-        (await probe.ListPageFilesAsync(cancellation))?.Exists(file => file.Path == key) == true
+        (await probe.ListPageFilesAsync(cancellation).OrNullIfUnavailableAsync())?.Exists(file => file.Path == key)
+        == true
             ? new Problem(
                 $"The page at /{key} is fixed by a Markdown file in Site:Pages. Change or remove that file.",
                 409

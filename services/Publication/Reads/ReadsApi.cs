@@ -71,7 +71,11 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             && !(DateOnly.TryParseExact(to, "O", CultureInfo.InvariantCulture, default, out last) && last.Year >= 2000)
         )
             return new Problem("to: give a day like 2026-05-03.");
-        if (id is not null && (await storage.FindStateAsync(id, cancellation)).Problem is { Status: < 500 } unknown)
+        // The counts do not depend on Storage, which only knows whether the article exists.
+        if (
+            id is not null
+            && (await storage.FindStateAsync(id, cancellation).CatchOutageAsync()).Problem is { Status: < 500 } unknown
+        )
             return unknown;
 
         var first = last.AddDays(1 - count);
@@ -133,7 +137,7 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
     {
         try
         {
-            return await storage.ListAsync(ids, cancellation).WaitAsync(HeadlineLimit, cancellation);
+            return await storage.ListAsync(ids, cancellation).CatchOutageAsync().WaitAsync(HeadlineLimit, cancellation);
         }
         catch (TimeoutException)
         {

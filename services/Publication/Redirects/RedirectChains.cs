@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 
 namespace Broadsheet.Publication.Redirects;
@@ -50,8 +51,9 @@ internal sealed class RedirectChains(SiteRecordStore store, RenderingProbe? prob
                 if ((target = (await FindAsync(candidate, cancellation))?.To) is not null)
                     break;
             }
+            // Rules can be saved without Rendering. A loop through one of its own redirects is then not found.
             if (target is null && probe is not null)
-                target = (await probe.FindStateAsync(key, cancellation))?.Location;
+                target = (await probe.FindStateAsync(key, cancellation).OrNullIfUnavailableAsync())?.Location;
         }
         return null;
     }

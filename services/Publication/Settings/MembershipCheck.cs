@@ -20,7 +20,7 @@ internal sealed class MembershipCheck(
     {
         if (!HasAccounts(before) || HasAccounts(after) || !configuration.HasAudience())
             return false;
-        var overview = (await members.ReadOverviewAsync()).Value;
+        var overview = await members.ReadOverviewAsync().OrNullIfUnavailableAsync();
         return overview is null
             || overview.Billed > 0
             || before.Tiers!.Any(tier => overview.Tiers.ContainsKey(tier.Id));
@@ -41,8 +41,10 @@ internal sealed class MembershipCheck(
         var removed = before.Tiers!.Select(tier => tier.Id).Except(after.Tiers!.Select(tier => tier.Id)).ToList();
         if (removed is [])
             return warnings;
-        var overview = configuration.HasAudience() ? (await members.ReadOverviewAsync()).Value : null;
-        var usage = (await rendering.CountTiersAsync(cancellation)).Value;
+        var overview = configuration.HasAudience()
+            ? await members.ReadOverviewAsync().OrNullIfUnavailableAsync()
+            : null;
+        var usage = await rendering.CountTiersAsync(cancellation).OrNullIfUnavailableAsync();
         foreach (var id in removed)
         {
             if (overview?.Tiers.GetValueOrDefault(id) is > 0 and var holders)

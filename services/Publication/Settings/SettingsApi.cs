@@ -140,11 +140,7 @@ internal static class SettingsApi
         var settings = patch.Ok ? await editor.TryAsync(patch.Value, context.RequestAborted) : patch.Problem;
         if (!settings.Ok)
             return settings.Problem.ToHttpResult();
-        if ((await rendering.PreviewSettingsAsync(path, settings.Value, context.RequestAborted)).Value is not { } page)
-            return new Problem(
-                "Rendering did not write the page. Repeat the request in a few seconds.",
-                503
-            ).ToHttpResult();
+        var page = await rendering.PreviewSettingsAsync(path, settings.Value, context.RequestAborted).RequireAsync();
         var current = await editor.ReadAsync(context.RequestAborted);
         var warnings = await memberships.ListWarningsAsync(
             current.Settings,

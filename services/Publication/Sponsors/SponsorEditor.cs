@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Reads;
 using Broadsheet.Publication.Terms;
@@ -130,7 +131,9 @@ internal sealed class SponsorEditor(
             .SelectMany(share => share.Sponsors ?? [])
             .ToLookup(count => count.SponsorId);
         var hasSections = records.Any(record => record.Read<Sponsor>()!.Sections.Count > 0);
-        var known = hasSections ? (await terms.LoadAsync(TermKind.Section, null, cancellation)).Value : null;
+        var known = hasSections
+            ? await terms.LoadAsync(TermKind.Section, null, cancellation).OrNullIfUnavailableAsync()
+            : null;
         return from record in records
             let sponsor = record.Read<Sponsor>()!
             let sections = sponsor.Sections.Select(taxonomy.ResolveSectionPath).ToList()

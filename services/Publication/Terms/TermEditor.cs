@@ -128,9 +128,9 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
     /// <summary>Deletes a term that nothing uses.</summary>
     public async Task<Problem?> DeleteAsync(TermKind kind, string key, int version, string? limit)
     {
-        var loaded = await catalog.LoadAsync(kind, [key], CancellationToken.None);
-        if (loaded.Value is not { } set || set.Find(key) is not { } entry)
-            return loaded.Problem ?? loaded.Value!.Get(key).Problem;
+        var set = await catalog.LoadAsync(kind, [key], CancellationToken.None);
+        if (set.Find(key) is not { } entry)
+            return set.Get(key).Problem;
         if (CheckReach(set, key, new(), limit) is { } beyond)
             return beyond;
         if (entry.Articles > 0)
@@ -272,8 +272,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
             return new Problem("Other changes are under way. Try again in a moment.", 503).WithCode("busy");
         try
         {
-            var set = await catalog.LoadAsync(kind, keys, CancellationToken.None);
-            var key = set.Ok ? await edit(set.Value) : set.Problem;
+            var key = await edit(await catalog.LoadAsync(kind, keys, CancellationToken.None));
             return key.Ok ? await catalog.FindAsync(kind, key.Value, CancellationToken.None) : key.Problem;
         }
         finally

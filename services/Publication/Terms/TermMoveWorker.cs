@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -56,7 +57,7 @@ internal sealed partial class TermMoveWorker(
         await using var held = await moves.TryLeaseAsync(id, LeaseTerms, time, logger, cancellation);
         if (held?.Record is not { Lease: var lease } move)
             return;
-        var step = await RefileAsync(move, cancellation);
+        var step = await RefileAsync(move, cancellation).CatchOutageAsync();
         if (step.Value?.IsAtEnd == true && move.IsFinished)
         {
             await moves.RemoveAsync(

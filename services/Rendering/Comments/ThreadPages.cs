@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
@@ -71,7 +72,9 @@ internal sealed class ThreadPages(
 
         var view = new ThreadView(context, Paywall.Join(article));
         if (
-            (await audience.ReadThreadAsync(new(facts, number) { CommentId = commentId }, cancellation)).Value
+            await audience
+                .ReadThreadAsync(new(facts, number) { CommentId = commentId }, cancellation)
+                .OrNullIfUnavailableAsync()
             is not { } thread
         )
             return PageResponse.FromPage(context, view.RenderOutage(), StatusCodes.Status503ServiceUnavailable) with

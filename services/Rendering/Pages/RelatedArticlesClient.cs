@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Broadsheet.Rendering.Pages;
@@ -24,7 +25,7 @@ internal sealed partial class RelatedArticlesClient(SearchClient search, ILogger
     {
         if (FindCached(article.Id) is { } cached)
             return cached;
-        var response = await search.FindRelatedAsync(article.Id, cancellation);
+        var response = await search.FindRelatedAsync(article.Id, cancellation).CatchOutageAsync();
         if (response.Value is not { } ids)
         {
             Log.NoAnswer(logger, article.Id, response.Problem?.Detail);

@@ -55,7 +55,7 @@ internal sealed partial class SearchPages(
         };
 
         // Not linked to the request's token, which an outage of the database cancels.
-        var response = await searches.SearchAsync(search.Query, search.Page, CancellationToken.None);
+        var response = await searches.SearchAsync(search.Query, search.Page, CancellationToken.None).CatchOutageAsync();
         if (response.Problem?.Status == StatusCodes.Status400BadRequest)
             return await messages.BadRequestAsync(edition, cancellation);
         if (response.Value is not { } found)

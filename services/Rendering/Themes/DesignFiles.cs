@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site.Design;
 using Broadsheet.Themes;
@@ -30,11 +31,12 @@ internal sealed class DesignFiles(
         return package is null ? await ReadAsync(version.Files[path], cancellation) : package.Files[path];
     }
 
+    /// <summary>The content of a file. Status 503: it has no copy here yet, and Ingestion is down.</summary>
     public async Task<Result<byte[]>> ReadAsync(string key, CancellationToken cancellation)
     {
         if (await records.FindStoredAsync<byte[]>(SiteRecordKinds.File, key, cancellation) is { } known)
             return known;
-        var fetched = await client.ReadAsync(key, cancellation);
+        var fetched = await client.ReadAsync(key, cancellation).CatchOutageAsync();
         if (!fetched.Ok)
             return fetched.Problem;
         await copy.SaveAsync([fetched.Value], cancellation);

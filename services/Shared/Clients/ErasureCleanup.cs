@@ -20,14 +20,14 @@ public sealed class ErasureCleanup(
     private const string Own = ServiceOptions.IngestionName;
 
     /// <summary>Finds the articles for which a draft or an item in review has unpublished edits.</summary>
-    public Task<Result<string[]>> FindEditedAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+    public Task<string[]> FindEditedAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         AskAllAsync(
             service => client.FindEditedAsync(service, ids, cancellation),
             eraser => eraser.FindEditedAsync(ids, cancellation)
         );
 
-    /// <summary>Finds the old items that any module needs. Fails if a service does not answer.</summary>
-    public Task<Result<string[]>> FindKeptAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
+    /// <summary>Finds the old items that any module needs.</summary>
+    public Task<string[]> FindKeptAsync(IReadOnlyList<string> ids, CancellationToken cancellation) =>
         AskAllAsync(
             service => expiry.FindKeptAsync(service, ids, cancellation),
             eraser => eraser.FindKeptAsync(ids, cancellation)
@@ -38,7 +38,7 @@ public sealed class ErasureCleanup(
         [.. await ModuleHost.AskErasersAsync(services, Own, eraser => eraser.ListMediaAsync(ids, cancellation))];
 
     /// <summary>Deletes the records. Returns those of the media that other unpublished texts use.</summary>
-    public Task<Result<string[]>> DeleteRecordsAsync(
+    public Task<string[]> DeleteRecordsAsync(
         IReadOnlyList<string> ids,
         IReadOnlyList<string> media,
         CancellationToken cancellation,
@@ -49,15 +49,14 @@ public sealed class ErasureCleanup(
             eraser => eraser.EraseAsync(new(ids, media) { IsExpiry = isExpiry }, cancellation)
         );
 
-    /// <summary>Forgets the files that Storage no longer has. Returns a problem if it does not tell.</summary>
-    public async Task<Problem?> RemoveDeletedAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
+    /// <summary>Forgets the files that Storage no longer has.</summary>
+    public async Task RemoveDeletedAsync(IReadOnlyList<string> ids, CancellationToken cancellation)
     {
         if (ids.Count == 0)
-            return null;
-        var statuses = await storage.Media.ListStatusesAsync(ids, cancellation);
-        foreach (var deleted in statuses.Value?.Where(status => !status.IsStored) ?? [])
+            return;
+        var statuses = await storage.Media.ListStatusesAsync(ids, cancellation).RequireAsync();
+        foreach (var deleted in statuses.Where(status => !status.IsStored))
             await RemovePictureAsync(deleted.Id, isDeleted: true, cancellation);
-        return statuses.Problem;
     }
 
     /// <inheritdoc cref="ModuleEraser.RemovePictureAsync"/>
@@ -68,7 +67,7 @@ public sealed class ErasureCleanup(
     }
 
     // Other services come first, so that nothing here is deleted while one of them is down.
-    private async Task<Result<string[]>> AskAllAsync(
+    private async Task<string[]> AskAllAsync(
         Func<ModuleManifest, Task<Result<string[]>>> askService,
         Func<ModuleEraser, Task<IEnumerable<string>>> askEraser
     )
@@ -76,14 +75,12 @@ public sealed class ErasureCleanup(
         var ids = new HashSet<string>();
         foreach (var service in modules.ListServicesExcept(Own).Where(service => service.ErasurePath is not null))
         {
-            if ((await askService(service)).Value is not { } found)
-                return new Problem(
-                    $"The service {service.Name} is not responding, so its drafts cannot be checked. "
-                        + "Start it and try again.",
-                    StatusCodes.Status503ServiceUnavailable
-                );
-            ids.UnionWith(found);
+            var found = await askService(service).OrNullIfUnavailableAsync();
+            ids.UnionWith(found ?? throw new OutageException(DescribeOutage(service)));
         }
-        return ids.Union(await ModuleHost.AskErasersAsync(services, Own, askEraser)).ToArray();
+        return [.. ids.Union(await ModuleHost.AskErasersAsync(services, Own, askEraser))];
     }
+
+    private static Problem DescribeOutage(ModuleManifest service) =>
+        new($"The service {service.Name} is not responding, so its drafts cannot be checked. Start it and try again.");
 }

@@ -65,14 +65,15 @@ public sealed class ModuleClient(
     public Task<HttpResponseMessage> ReadReadinessAsync(ModuleManifest service, CancellationToken cancellation) =>
         CreateClient().GetAsync(GetUrl(service, Health.ReadyPath), cancellation);
 
-    /// <summary>The version of one process of a service; null if none responds.</summary>
-    public async Task<string?> ReadVersionAsync(ModuleManifest service)
+    /// <summary>The version of one process of a service; empty if it names none.</summary>
+    public async Task<string> ReadVersionAsync(ModuleManifest service)
     {
         var request = new ServiceRequest(HttpMethod.Get, GetUrl(service, Health.ReadyPath))
         {
             Timeout = TimeSpan.FromSeconds(5),
         };
-        return (string?)(await SendAsync<JsonObject>(request, default)).Value?["version"];
+        var health = await SendAsync<JsonObject>(request, default).RequireAsync();
+        return (string?)health["version"] ?? "";
     }
 
     /// <summary>The OpenAPI document of a service's part of the API.</summary>

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
@@ -117,6 +119,27 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
         };
         return status == StatusCodes.Status503ServiceUnavailable ? throw new OutageException(read) : read;
     }
+
+    /// <summary>Sends a request of which only the status matters.</summary>
+    protected async Task<int> ProbeAsync(ServiceRequest request, CancellationToken cancellation)
+    {
+        var answered = await SendAsync(request, response => Task.FromResult(Result.Success(response)), cancellation)
+            .RequireAsync();
+        return (int)GetStatus(answered);
+    }
+
+    /// <summary>The status of a response. A server's error is no answer.</summary>
+    protected HttpStatusCode GetStatus(HttpResponseMessage response) =>
+        (int)response.StatusCode >= 500 ? throw new OutageException(outage) : response.StatusCode;
+
+    /// <summary>Whether the connection has broken during a download, and not the stream that takes it.</summary>
+    protected static bool IsBrokenTransfer(Exception exception, CancellationToken cancellation) =>
+        !cancellation.IsCancellationRequested
+        && exception
+            is (HttpRequestException and not OutageException)
+                or HttpIOException
+                or OperationCanceledException
+                or { InnerException: SocketException };
 
     // A client that retries ends with exceptions of its own.
     private static bool IsOutage(Exception exception, CancellationToken cancellation) =>

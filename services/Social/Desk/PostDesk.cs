@@ -47,15 +47,13 @@ internal sealed class PostDesk(
             return new PostTarget(id, null, limit, [], []);
 
         await connections.RunAsync(cancellation);
-        var story = await storage.FindSettledStateAsync(id, cancellation);
-        if (story.Problem is { Status: not StatusCodes.Status404NotFound } outage)
-            return outage;
-        id = story.Value?.Article.Id ?? id;
+        var story = await storage.FindSettledStateAsync(id, cancellation).OrNullIfMissingAsync();
+        id = story?.Article.Id ?? id;
         var known = await posts.ListAsync([id], cancellation);
         // Nothing tells the section of an unknown article, so its records belong to those who made them.
         if (refusal is not null && known.Any(post => post.Limit != limit))
             return SectionLimit.DescribeRefusal(limit!);
-        return new PostTarget(id, story.Value, limit, all, known);
+        return new PostTarget(id, story, limit, all, known);
     }
 
     public async Task<Problem?> ChooseAsync(

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
@@ -27,7 +28,9 @@ internal sealed class PostReporter(
         var article = draft is null ? target.Story?.Article : draft with { Status = ArticleStatus.Published };
         var listed = target.Accounts.Where(IsListed).OrderBy(account => account.Network).ToList();
         var hasText = listed.Count > 0 && article?.Status == ArticleStatus.Published;
-        var brief = hasText ? (await rendering.CreateBriefAsync(article!, cancellation)).Value : null;
+        var brief = hasText
+            ? await rendering.CreateBriefAsync(article!, cancellation).OrNullIfUnavailableAsync()
+            : null;
         return listed.ConvertAll(account => Describe(target, account, article, brief));
 
         bool IsListed(SocialAccount account)
@@ -77,7 +80,7 @@ internal sealed class PostReporter(
         );
         if (restored.Count == 0 || !SocialPost.IsArticleId(id))
             return [];
-        var story = await storage.FindStateAsync(id, cancellation);
+        var story = await storage.FindStateAsync(id, cancellation).CatchOutageAsync();
         if (story.Problem is { Status: not StatusCodes.Status404NotFound })
             return restored.ConvertAll(account => new OutsideCopy(
                 account.Profile.Name,

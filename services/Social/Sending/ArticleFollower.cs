@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Storage;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
@@ -111,8 +112,8 @@ internal sealed class ArticleFollower(
             );
 
         var candidates = articles.FindAll(article => !article.IsAsImported() && ListTakers(article).Any());
-        var found = await timelines.ListAsync(candidates.Select(article => article.Id), stopping);
-        foreach (var timeline in found.Value ?? throw new HttpRequestException(found.Problem!.Detail))
+        var found = await timelines.ListAsync(candidates.Select(article => article.Id), stopping).RequireAsync();
+        foreach (var timeline in found)
         foreach (var article in candidates.Where(article => article.Id == timeline.Id))
         foreach (var account in ListTakers(article).Where(account => IsNews(article, timeline, account, since)))
         {

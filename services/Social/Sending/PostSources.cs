@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;
@@ -18,20 +19,20 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
     /// </summary>
     public async Task<ArticleState?> FindAsync(string id, CancellationToken cancellation)
     {
-        var found = await storage.FindStateAsync(id, cancellation);
-        if (found.Problem?.Status == StatusCodes.Status404NotFound)
-            return null;
-        var story = Require(found);
-        return story.Article.IsExpired() || story.Article.Id != id ? null : story;
+        var story = await ReadAsync(storage.FindStateAsync(id, cancellation).OrNullIfMissingAsync());
+        return story is null || story.Article.IsExpired() || story.Article.Id != id ? null : story;
     }
 
-    public async Task<SocialBrief> CreateBriefAsync(Article article, CancellationToken cancellation) =>
-        Require(await rendering.CreateBriefAsync(article, cancellation));
+    public Task<SocialBrief> CreateBriefAsync(Article article, CancellationToken cancellation) =>
+        ReadAsync(rendering.CreateBriefAsync(article, cancellation).RequireAsync());
 
     public async Task<bool> HasKilledPictureAsync(SocialPost post, CancellationToken cancellation)
     {
         foreach (var id in post.PictureIds)
-            if ((await storage.Media.FindAsync(id, cancellation)).Problem?.Status == StatusCodes.Status410Gone)
+            if (
+                (await ReadAsync(storage.Media.FindAsync(id, cancellation))).Problem?.Status
+                == StatusCodes.Status410Gone
+            )
                 return true;
         return false;
     }
@@ -47,15 +48,29 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
     )
     {
         PostPicture? picture = null;
-        if (brief.PicturePath is { } path && await storage.Media.ReadRenditionAsync(path, cancellation) is { } file)
+        if (
+            brief.PicturePath is { } path
+            && await ReadAsync(storage.Media.ReadRenditionAsync(path, cancellation)) is { } file
+        )
             picture = new(SocialAccount.Hash(path, brief.PictureAlt), file, "image/jpeg", brief.PictureAlt);
         PostPicture? icon = null;
-        if (Require(await rendering.ReadFileAsync(brief.IconPath, cancellation)) is { Length: > 0 } png)
+        if (
+            await ReadAsync(rendering.ReadFileAsync(brief.IconPath, cancellation).RequireAsync()) is { Length: > 0 } png
+        )
             icon = new(brief.IconPath, png, "image/png", site.Value.Name);
         var link = account.GetLink(post.ArticleId, site.Value, brief);
         return new(ComposeText(post, account, brief), link, brief, picture, icon);
     }
 
-    private static T Require<T>(Result<T> result)
-        where T : class => result.Value ?? throw new NetworkException(NetworkFault.Rejected, result.Problem!.Detail);
+    private static async Task<T> ReadAsync<T>(Task<T> call)
+    {
+        try
+        {
+            return await call;
+        }
+        catch (OutageException outage)
+        {
+            throw new NetworkException(NetworkFault.Rejected, outage.Message);
+        }
+    }
 }

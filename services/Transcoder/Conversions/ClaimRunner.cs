@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Transcoder.Plans;
 using Broadsheet.Transcoder.Programs;
@@ -70,7 +71,7 @@ internal sealed partial class ClaimRunner(
         do
         {
             await Task.Delay(RenewalInterval, time, lease.Token);
-            problem = await storage.RenewAsync(claim, getPercent(), lease.Token);
+            problem = await storage.RenewAsync(claim, getPercent(), lease.Token).CatchOutageAsync();
         } while (problem?.Status != StatusCodes.Status409Conflict);
         await lease.CancelAsync();
     }

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Transcoder.Plans;
@@ -91,7 +92,10 @@ internal sealed class ConversionWorker(
     {
         while (!background.IsCompleted && !stopping.IsCancellationRequested)
         {
-            if ((await storage.ClaimAsync(isUrgentOnly: true, CancellationToken.None)).Value is { } upload)
+            if (
+                await storage.ClaimAsync(isUrgentOnly: true, CancellationToken.None).OrNullIfUnavailableAsync() is
+                { } upload
+            )
                 return upload;
             await Task.WhenAny(background, Task.Delay(UploadPollInterval, time, stopping));
         }
@@ -99,6 +103,6 @@ internal sealed class ConversionWorker(
     }
 
     // If this fails, the lease ends by itself, and the next attempt finds the stored results.
-    private Task<Problem?> FinishAsync(ConversionClaim claim, ConversionOutcome outcome) =>
-        storage.FinishAsync(claim, outcome, CancellationToken.None);
+    private async Task FinishAsync(ConversionClaim claim, ConversionOutcome outcome) =>
+        _ = await storage.FinishAsync(claim, outcome, CancellationToken.None).CatchOutageAsync();
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Transcoder.Programs;
 
 namespace Broadsheet.Transcoder.Conversions;
@@ -42,7 +43,7 @@ internal sealed class RecordingTransfer(ConversionClient storage, ConversionClai
         for (var attempt = 1; ; attempt++)
         {
             await using var file = open();
-            switch (await transfer(file))
+            switch (await transfer(file).CatchOutageAsync())
             {
                 case null:
                     return;

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
@@ -51,6 +52,6 @@ public sealed class SearchClientTests : HttpMessageHandler, IHttpClientFactory
 
         time.Advance(TimeSpan.FromSeconds(1));
         Assert.True(aborted.IsCancellationRequested);
-        Assert.Equal(503, (await search.WaitAsync(Patience)).Problem?.Status);
+        await Assert.ThrowsAsync<OutageException>(() => search.WaitAsync(Patience));
     }
 }

@@ -1,5 +1,6 @@
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Ingestion.Sources.Retention;
 
@@ -26,12 +27,12 @@ internal sealed class ExpiryScan(
     /// <summary>Whether an article or a live post links to this article or file.</summary>
     public bool IsLinked(string id) => linked.Contains(id);
 
-    /// <summary>Reads the archive, or as much of it as the time allows. Returns a problem if Storage is down.</summary>
-    public async Task<Problem?> ReadAsync(TimeSpan patience, bool includesExpired, CancellationToken cancellation)
+    /// <summary>Reads the archive, or as much of it as the time allows.</summary>
+    public async Task ReadAsync(TimeSpan patience, bool includesExpired, CancellationToken cancellation)
     {
         var started = time.GetTimestamp();
         var unkept = 0;
-        return await ReadChangesAsync(Collect, includesExpired, cancellation);
+        await ReadChangesAsync(Collect, includesExpired, cancellation);
 
         bool Collect(ExpiryPage page)
         {
@@ -44,24 +45,20 @@ internal sealed class ExpiryScan(
         }
     }
 
-    /// <summary>Selects the items that nothing keeps at this moment. Fails if any service does not answer.</summary>
-    public async Task<Result<List<OldItem>>> SelectExpiringAsync(
-        IEnumerable<OldItem> items,
-        CancellationToken cancellation
-    )
+    /// <summary>Selects the items that nothing keeps at this moment.</summary>
+    public async Task<List<OldItem>> SelectExpiringAsync(IEnumerable<OldItem> items, CancellationToken cancellation)
     {
-        if (await ReadChangesAsync(_ => true, includesExpired: false, cancellation) is { } problem)
-            return problem;
+        await ReadChangesAsync(_ => true, includesExpired: false, cancellation);
         var unlinked = items.Where(item => !item.IsKept && !IsAmong(item, linked)).ToList();
         var kept = await modules.FindKeptAsync([.. unlinked.SelectMany(item => item.Ids)], cancellation);
-        return kept.Then<List<OldItem>>(ids => unlinked.FindAll(item => !IsAmong(item, ids)));
+        return unlinked.FindAll(item => !IsAmong(item, kept));
     }
 
     // Nothing keeps the files of an item that has expired already.
     private static bool IsAmong(OldItem item, ICollection<string> ids) =>
         item.SourceIds.Count > 0 && item.Ids.Any(ids.Contains);
 
-    private async Task<Problem?> ReadChangesAsync(
+    private async Task ReadChangesAsync(
         Func<ExpiryPage, bool> goesOn,
         bool includesExpired,
         CancellationToken cancellation
@@ -71,13 +68,11 @@ internal sealed class ExpiryScan(
         readUntil = time.Now() - StoredTimes.Tolerance;
         while (true)
         {
-            var page = await storage.ReadPageAsync(query, cancellation);
-            if (!page.Ok)
-                return page.Problem;
-            linked.UnionWith(page.Value.Linked);
-            if (!goesOn(page.Value) || page.Value.Next is null)
-                return null;
-            query = query with { Cursor = page.Value.Next };
+            var page = await storage.ReadPageAsync(query, cancellation).RequireAsync();
+            linked.UnionWith(page.Linked);
+            if (!goesOn(page) || page.Next is null)
+                return;
+            query = query with { Cursor = page.Next };
         }
     }
 }

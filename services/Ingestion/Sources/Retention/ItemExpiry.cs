@@ -38,13 +38,11 @@ internal sealed partial class ItemExpiry(
         if (cutoffs.Count == 0)
             return;
         var scan = new ExpiryScan(cutoffs, storage, modules, time);
-        ThrowIfFailed(await scan.ReadAsync(TimeSpan.MaxValue, includesExpired: true, stopping));
+        await scan.ReadAsync(TimeSpan.MaxValue, includesExpired: true, stopping);
         var count = 0;
         foreach (var batch in scan.Items.Where(item => !item.IsKept).Chunk(BatchSize))
         {
-            var expiring = await scan.SelectExpiringAsync(batch, stopping);
-            ThrowIfFailed(expiring.Problem);
-            if (expiring.Value is [_, ..] items)
+            if (await scan.SelectExpiringAsync(batch, stopping) is [_, ..] items)
                 count += await ExpireAsync(items, scan, stopping);
         }
         if (count == 0)
@@ -54,7 +52,7 @@ internal sealed partial class ItemExpiry(
             NextPause = FirstPause;
     }
 
-    /// <summary>Counts what a retention would delete now. Status 503: a service is down.</summary>
+    /// <summary>Counts what a retention would delete now.</summary>
     public async Task<Result<ExpiryPreview>> PreviewAsync(string sourceId, int days, CancellationToken cancellation)
     {
         if (days is < 1 or > FeedSource.MaxRetentionDays)
@@ -69,8 +67,7 @@ internal sealed partial class ItemExpiry(
         var cutoffs = await ReadCutoffsAsync(cancellation);
         cutoffs[sourceId] = (await clock.ReadAsync(cancellation)).GetCutoff(days);
         var scan = new ExpiryScan(cutoffs, storage, modules, time);
-        if (await scan.ReadAsync(PreviewPatience, includesExpired: false, cancellation) is { } problem)
-            return problem;
+        await scan.ReadAsync(PreviewPatience, includesExpired: false, cancellation);
 
         var started = time.GetTimestamp();
         var old = scan.Items.FindAll(item => item.SourceIds.Contains(sourceId));
@@ -80,10 +77,7 @@ internal sealed partial class ItemExpiry(
             var batch in old.Chunk(PreviewBatchSize).TakeWhile(_ => time.GetElapsedTime(started) < PreviewPatience)
         )
         {
-            var selected = await scan.SelectExpiringAsync(batch, cancellation);
-            if (!selected.Ok)
-                return selected.Problem;
-            expiring.AddRange(selected.Value);
+            expiring.AddRange(await scan.SelectExpiringAsync(batch, cancellation));
             seen += batch.Length;
         }
         var examples = expiring
@@ -102,13 +96,11 @@ internal sealed partial class ItemExpiry(
     private async Task<int> ExpireAsync(List<OldItem> items, ExpiryScan scan, CancellationToken stopping)
     {
         var ids = items.ConvertAll(item => item.Ids[0]);
-        var media = await storage.ListMediaAsync(ids, stopping);
-        ThrowIfFailed(media.Problem);
+        var media = await storage.ListMediaAsync(ids, stopping).RequireAsync();
         // Without ids this only asks for the used media. Records go after Storage has agreed, since it may not.
-        var used = await modules.DeleteRecordsAsync([], media.Value!, stopping, isExpiry: true);
-        ThrowIfFailed(used.Problem);
+        var used = await modules.DeleteRecordsAsync([], media, stopping, isExpiry: true);
 
-        List<string> keptMedia = [.. used.Value!, .. media.Value!.Where(scan.IsLinked)];
+        List<string> keptMedia = [.. used, .. media.Where(scan.IsLinked)];
         // Read again, so that taking a retention back stops a long run.
         var order = new ExpiryOrder(await ReadCutoffsAsync(stopping), keptMedia);
         var expired = new List<OldItem>();
@@ -117,17 +109,11 @@ internal sealed partial class ItemExpiry(
             var tombstone = await storage.ExpireAsync(item.Ids[0], order, stopping);
             if (tombstone.Problem?.Status == StatusCodes.Status409Conflict)
                 continue;
-            ThrowIfFailed(tombstone.Problem);
-            await intake.RecordErasureAsync(tombstone.Value!);
+            await intake.RecordErasureAsync(tombstone.Value ?? throw new OutageException(tombstone.Problem!));
             expired.Add(item);
         }
-        var deleted = await modules.DeleteRecordsAsync(
-            [.. expired.SelectMany(item => item.Ids)],
-            [],
-            stopping,
-            isExpiry: true
-        );
-        ThrowIfFailed(deleted.Problem ?? await modules.RemoveDeletedAsync(media.Value!, stopping));
+        await modules.DeleteRecordsAsync([.. expired.SelectMany(item => item.Ids)], [], stopping, isExpiry: true);
+        await modules.RemoveDeletedAsync(media, stopping);
         return expired.Count;
     }
 
@@ -137,12 +123,6 @@ internal sealed partial class ItemExpiry(
         return (await sources.ListAsync(cancellation))
             .Where(source => source.RetentionDays > 0)
             .ToDictionary(source => source.Id, source => running.GetCutoff(source.RetentionDays!.Value));
-    }
-
-    private static void ThrowIfFailed(Problem? problem)
-    {
-        if (problem is not null)
-            throw new HttpRequestException(problem.Detail);
     }
 
     private static partial class Log

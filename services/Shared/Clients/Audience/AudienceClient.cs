@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Newsletters;
 
@@ -126,20 +125,8 @@ public sealed class AudienceClient(IHttpClientFactory clients, TimeProvider time
 
     private static string GetReaderPath(string id) => $"{Root}/readers/{Uri.EscapeDataString(id)}";
 
-    /// <summary>Whether readers get a page at a path; null if Audience does not respond.</summary>
-    public async Task<bool?> HasPageAsync(string path, CancellationToken cancellation)
-    {
-        var request = new ServiceRequest(HttpMethod.Get, path) { Timeout = TimeSpan.FromSeconds(5) };
-        bool? hasPage = null;
-        await SendAsync(
-            request,
-            response =>
-            {
-                hasPage = response.StatusCode is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed);
-                return Task.FromResult(Result.Success(path));
-            },
-            cancellation
-        );
-        return hasPage;
-    }
+    /// <summary>Whether readers get a page at a path.</summary>
+    public async Task<bool> HasPageAsync(string path, CancellationToken cancellation) =>
+        await ProbeAsync(new(HttpMethod.Get, path) { Timeout = TimeSpan.FromSeconds(5) }, cancellation)
+            is not (StatusCodes.Status404NotFound or StatusCodes.Status405MethodNotAllowed);
 }

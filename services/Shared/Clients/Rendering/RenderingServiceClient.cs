@@ -1,3 +1,4 @@
+using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
@@ -50,7 +51,7 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
         SendAsync<byte[]>(
             new(HttpMethod.Get, path),
             async response =>
-                response.IsSuccessStatusCode
+                GetStatus(response) == HttpStatusCode.OK
                     ? await response.Content.ReadAsByteArrayAsync(cancellation)
                     : Array.Empty<byte>(),
             cancellation
@@ -62,15 +63,9 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
         CancellationToken cancellation
     ) => PostAsync<Dictionary<string, CommentedArticle>>(CommentedArticle.Path, ids.Distinct(), cancellation);
 
-    /// <summary>Whether readers get a page at a path and query, after redirects. False in an outage.</summary>
+    /// <summary>Whether readers get a page at a path and query, after redirects.</summary>
     public async Task<bool> HasPageAsync(string url, CancellationToken cancellation) =>
-        (
-            await SendAsync<string>(
-                new(HttpMethod.Get, url),
-                response => Task.FromResult<Result<string>>(response.IsSuccessStatusCode ? url : Unavailable),
-                cancellation
-            )
-        ).Ok;
+        await ProbeAsync(new(HttpMethod.Get, url), cancellation) is >= 200 and < 300;
 
     /// <summary>All pages that can have a front.</summary>
     public Task<Result<FrontList>> ListFrontsAsync(CancellationToken cancellation) =>
@@ -149,7 +144,7 @@ public sealed class RenderingServiceClient(IHttpClientFactory clients, TimeProvi
         SendAsync<RenderedFile>(
             CreateGet(page == 1 ? path : $"{path}?page={page}", PageHeaderNames.WithoutImports),
             async response => new RenderedFile(
-                response.StatusCode,
+                GetStatus(response),
                 await response.Content.ReadAsByteArrayAsync(cancellation),
                 response.Content.Headers.ContentType?.ToString(),
                 response.Headers.Location,

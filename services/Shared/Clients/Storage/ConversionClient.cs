@@ -1,11 +1,10 @@
 using System.Net;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Clients.Storage;
 
-/// <summary>
-/// Takes and returns the work of a Transcoder. Status 409: the lease is lost. Status 503: Storage cannot be reached.
-/// </summary>
+/// <summary>Takes and returns the work of a Transcoder. Status 409: the lease is lost.</summary>
 public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider time)
     : ServiceClient(clients, time, nameof(ConversionClient), Outage)
 {
@@ -31,7 +30,7 @@ public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider ti
                     )!,
                     // During an upgrade, Storage may not have this endpoint yet.
                     HttpStatusCode.NoContent or HttpStatusCode.NotFound => new Problem("No recording waits.", 204),
-                    _ => Outage,
+                    _ => throw new OutageException(Outage),
                 },
             cancellation
         );
@@ -55,9 +54,9 @@ public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider ti
             await content.CopyToAsync(target, timeout.Token);
             return null;
         }
-        catch (Exception exception) when (IsBrokenTransfer(exception) && !cancellation.IsCancellationRequested)
+        catch (Exception exception) when (IsBrokenTransfer(exception, cancellation))
         {
-            return Outage;
+            throw new OutageException(Outage, exception);
         }
     }
 
@@ -81,10 +80,6 @@ public sealed class ConversionClient(IHttpClientFactory clients, TimeProvider ti
         ConversionOutcome outcome,
         CancellationToken cancellation
     ) => ExecuteAsync(new(HttpMethod.Post, GetUrl(claim, "outcome"), outcome), cancellation);
-
-    private static bool IsBrokenTransfer(Exception exception) =>
-        exception is HttpRequestException or HttpIOException or OperationCanceledException
-        || exception.InnerException is System.Net.Sockets.SocketException;
 
     private static string GetUrl(ConversionClaim claim, string part) =>
         $"{Root}/{claim.Id}/{part}?holder={claim.Holder}";

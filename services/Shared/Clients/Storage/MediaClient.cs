@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Clients.Storage;
 
@@ -9,41 +10,38 @@ namespace Broadsheet.Clients.Storage;
 /// waits meanwhile and the outbox repeats everything.
 /// </summary>
 public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
-    : ServiceClient(clients, time, nameof(StorageClient), RecordingOutage)
+    : ServiceClient(clients, time, nameof(StorageClient), Unavailable)
 {
-    /// <summary>The answer to a request with pictures while Storage cannot be reached.</summary>
+    /// <summary>The answer to a request with media while Storage cannot be reached.</summary>
     public static readonly Problem Unavailable = new(
-        "Storage, which keeps pictures, is not answering just now: send the same request again in a few seconds.",
-        StatusCodes.Status503ServiceUnavailable
-    );
-
-    private static readonly Problem RecordingOutage = new(
-        "Storage, which keeps recordings, is not answering just now: send the same request again in a few seconds.",
+        "Storage, which keeps media, is not answering just now: send the same request again in a few seconds.",
         StatusCodes.Status503ServiceUnavailable
     );
 
     private static readonly TimeSpan ListingLimit = TimeSpan.FromMinutes(30);
 
-    /// <summary>
-    /// The facts about a medium. Status 404: Storage does not have it. Status 410: it was killed. Throws <see
-    /// cref="HttpRequestException"/> and the like while Storage cannot be reached.
-    /// </summary>
-    public async Task<Result<Medium>> FindAsync(string id, CancellationToken cancellation)
-    {
-        using var response = await CreateClient().GetAsync($"/articles/media/{id}", cancellation);
-        if (response.StatusCode == HttpStatusCode.NotFound)
-            return new Problem(
-                "There is no such medium. POST /api/media takes pictures in and answers with their ids.",
-                StatusCodes.Status404NotFound
-            ).WithCode("picture.gone");
-        if (response.StatusCode == HttpStatusCode.Gone)
-            return new Problem(
-                "This picture has been taken down. It is not published again.",
-                StatusCodes.Status410Gone
-            ).WithCode("picture.gone");
-        response.EnsureSuccessStatusCode();
-        return (await response.Content.ReadFromJsonAsync<Medium>(JsonDefaults.Options, cancellation))!;
-    }
+    /// <summary>The facts about a medium. Status 404: Storage does not have it. Status 410: it was killed.</summary>
+    public Task<Result<Medium>> FindAsync(string id, CancellationToken cancellation) =>
+        SendAsync<Medium>(
+            new(HttpMethod.Get, $"/articles/media/{id}"),
+            async response =>
+                response.StatusCode switch
+                {
+                    HttpStatusCode.OK => (
+                        await response.Content.ReadFromJsonAsync<Medium>(JsonDefaults.Options, cancellation)
+                    )!,
+                    HttpStatusCode.NotFound => new Problem(
+                        "There is no such medium. POST /api/media takes pictures in and answers with their ids.",
+                        StatusCodes.Status404NotFound
+                    ).WithCode("picture.gone"),
+                    HttpStatusCode.Gone => new Problem(
+                        "This picture has been taken down. It is not published again.",
+                        StatusCodes.Status410Gone
+                    ).WithCode("picture.gone"),
+                    _ => throw new OutageException(Unavailable),
+                },
+            cancellation
+        );
 
     /// <summary>Whether a request failed because Storage cannot be reached.</summary>
     public static bool IsUnavailable(Exception exception, CancellationToken cancellation) =>
@@ -69,13 +67,17 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
     }
 
     /// <summary>Stores a picture. When this returns, it is on disk. A repetition changes nothing.</summary>
+    /// <exception cref="HttpRequestException">Status 400: the master is rejected. 507: the disk is full.</exception>
     public async Task SaveAsync(Medium medium, byte[] master, CancellationToken cancellation)
     {
         using var content = new ByteArrayContent(master);
         var facts = Uri.EscapeDataString(JsonSerializer.Serialize(medium, JsonDefaults.Options));
-        using var response = await CreateClient()
-            .PutAsync($"/articles/media/{medium.Id}?medium={facts}", content, cancellation);
-        response.EnsureSuccessStatusCode();
+        var request = new ServiceRequest(HttpMethod.Put, $"/articles/media/{medium.Id}?medium={facts}", content);
+        if (await ExecuteAsync(request, cancellation) is not { } refusal)
+            return;
+        throw refusal.Status is StatusCodes.Status400BadRequest or StatusCodes.Status507InsufficientStorage
+            ? new HttpRequestException(refusal.Detail, null, (HttpStatusCode)refusal.Status)
+            : new OutageException(refusal);
     }
 
     /// <summary>The facts about all pictures.</summary>
@@ -85,8 +87,16 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
     /// <summary>The file at the path of a rendition; null if there is none.</summary>
     public async Task<byte[]?> ReadRenditionAsync(string? path, CancellationToken cancellation)
     {
-        using var response = await CreateClient().GetAsync(path, cancellation);
-        return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellation) : null;
+        var file = await SendAsync<byte[]>(
+                new(HttpMethod.Get, path ?? ""),
+                async response =>
+                    GetStatus(response) == HttpStatusCode.OK
+                        ? await response.Content.ReadAsByteArrayAsync(cancellation)
+                        : Array.Empty<byte>(),
+                cancellation
+            )
+            .RequireAsync();
+        return file is [] ? null : file;
     }
 
     /// <summary>Stores a video or an audio file. Status 415: it is none. Status 422: it is damaged.</summary>

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Clients.Storage;
@@ -64,9 +65,9 @@ public sealed class UploadClient(IHttpClientFactory clients, TimeProvider time)
             await response.Content.CopyToAsync(target, cancellation);
             return null;
         }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        catch (Exception exception) when (IsBrokenTransfer(exception, cancellation))
         {
-            return Outage;
+            throw new OutageException(Outage, exception);
         }
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -178,8 +179,8 @@ public sealed partial class PictureAttacher(
         article = PlacedRecordings.AddUploads(article, url => url.StartsWith(OwnMedia, StringComparison.Ordinal));
         if (Playbacks.ListIds(article) is not [_, ..] ids)
             return article;
-        var statuses = (await library.ListStatusesAsync(ids, CancellationToken.None)).Value ?? [];
-        return Playbacks.Set(article, id => Array.Find(statuses, status => status.Id == id)?.Playback);
+        var statuses = await library.ListStatusesAsync(ids, CancellationToken.None).OrNullIfUnavailableAsync();
+        return Playbacks.Set(article, id => statuses?.FirstOrDefault(status => status.Id == id)?.Playback);
     }
 
     private async Task PrepareLeadAsync(Task<PictureImportResult> import, CancellationToken deadline)

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Configuration;
 
@@ -15,7 +14,7 @@ public sealed class ModuleSettingsClient(IHttpClientFactory clients, IConfigurat
     public const string Path = "/modules/settings/";
 
     public Task<Result<SiteRecord>> ReadAsync(string name, CancellationToken cancellation) =>
-        SendAsync(client => client.GetAsync(Path + name, cancellation));
+        SendAsync(client => client.GetAsync(Path + name, cancellation), cancellation);
 
     /// <summary>Replaces a version of the values. Status 412: the record has another.</summary>
     public Task<Result<SiteRecord>> SaveAsync(
@@ -23,9 +22,16 @@ public sealed class ModuleSettingsClient(IHttpClientFactory clients, IConfigurat
         int version,
         JsonObject values,
         CancellationToken cancellation
-    ) => SendAsync(client => client.PutAsJsonAsync($"{Path}{name}?version={version}", values, cancellation));
+    ) =>
+        SendAsync(
+            client => client.PutAsJsonAsync($"{Path}{name}?version={version}", values, cancellation),
+            cancellation
+        );
 
-    private async Task<Result<SiteRecord>> SendAsync(Func<HttpClient, Task<HttpResponseMessage>> send)
+    private async Task<Result<SiteRecord>> SendAsync(
+        Func<HttpClient, Task<HttpResponseMessage>> send,
+        CancellationToken cancellation
+    )
     {
         var client = clients.CreateClient(nameof(ModuleSettingsClient));
         client.ConfigureForService(configuration, ServiceOptions.IngestionName);
@@ -34,16 +40,17 @@ public sealed class ModuleSettingsClient(IHttpClientFactory clients, IConfigurat
             using var response = await send(client);
             if (response.StatusCode is HttpStatusCode.PreconditionFailed or HttpStatusCode.RequestEntityTooLarge)
             {
-                var rejection = await response.Content.ReadFromJsonAsync<ProblemDetails>();
+                var rejection = await response.Content.ReadFromJsonAsync<ProblemDetails>(cancellation);
                 return new Problem(rejection!.Detail!, (int)response.StatusCode);
             }
-            return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<SiteRecord>())!;
+            return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<SiteRecord>(cancellation))!;
         }
-        catch (HttpRequestException)
+        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
         {
-            return new Problem(
-                "The store of the settings is not responding. Repeat the request in a few seconds.",
-                StatusCodes.Status503ServiceUnavailable
+            cancellation.ThrowIfCancellationRequested();
+            throw new OutageException(
+                new("The store of the settings is not responding. Repeat the request in a few seconds."),
+                exception
             );
         }
     }

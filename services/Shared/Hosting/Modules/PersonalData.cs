@@ -18,7 +18,8 @@ public sealed class PersonalData(
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>The person's records by the names of their parts. Status 503: a service does not respond.</summary>
+    /// <summary>The person's records by the names of their parts.</summary>
+    /// <exception cref="OutageException">A service does not respond.</exception>
     public async Task<Result<Dictionary<string, List<object>>>> ExportAsync(
         DataSubject subject,
         CancellationToken cancellation
@@ -30,11 +31,7 @@ public sealed class PersonalData(
             var found = IsHosted(service)
                 ? await ExportOwnAsync(service, subject, cancellation)
                 : await SendAsync<Dictionary<string, List<object>>>(service, "export", subject, cancellation);
-            if (found is null)
-                return new Problem(
-                    $"The service {service} is not responding, and has a part of the data. Try again later.",
-                    StatusCodes.Status503ServiceUnavailable
-                );
+
             foreach (var (name, records) in found)
                 all[name] = records;
         }
@@ -46,10 +43,19 @@ public sealed class PersonalData(
     {
         var isComplete = true;
         foreach (var service in ListServices(erasure.Subject))
-            if (IsHosted(service))
-                await EraseOwnAsync(service, erasure, cancellation);
-            else
-                isComplete &= await SendAsync<bool>(service, "erasure", erasure, cancellation);
+        {
+            try
+            {
+                if (IsHosted(service))
+                    await EraseOwnAsync(service, erasure, cancellation);
+                else
+                    isComplete &= await SendAsync<bool>(service, "erasure", erasure, cancellation);
+            }
+            catch (OutageException)
+            {
+                isComplete = false;
+            }
+        }
         return isComplete;
     }
 
@@ -103,8 +109,8 @@ public sealed class PersonalData(
             await part.EraseAsync(erasure, cancellation);
     }
 
-    // The default value if the service does not respond, or is of a release without these endpoints.
-    private async Task<T?> SendAsync<T>(string service, string action, object body, CancellationToken cancellation)
+    // A service of a release without these endpoints counts as one that does not respond.
+    private async Task<T> SendAsync<T>(string service, string action, object body, CancellationToken cancellation)
     {
         var client = clients.CreateClient(nameof(PersonalData));
         client.ConfigureForService(configuration, service);
@@ -117,14 +123,16 @@ public sealed class PersonalData(
                 JsonDefaults.Options,
                 cancellation
             );
-            return await response
-                .EnsureSuccessStatusCode()
-                .Content.ReadFromJsonAsync<T>(JsonDefaults.Options, cancellation);
+            var content = response.EnsureSuccessStatusCode().Content;
+            return (await content.ReadFromJsonAsync<T>(JsonDefaults.Options, cancellation))!;
         }
         catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            return default;
+            throw new OutageException(
+                new($"The service {service} is not responding, and has a part of the data. Try again later."),
+                exception
+            );
         }
     }
 }
