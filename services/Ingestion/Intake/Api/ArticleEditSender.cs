@@ -145,33 +145,26 @@ internal sealed class ArticleEditSender(
             && edit.Fields?.Any(field => field is "pictures" or "videos" or "audio" or "sharePicture") != true
         )
             return await storage.EditAsync(current.Id, edit, cancellation);
-        try
-        {
-            var lookup = new MediumLookup(storage.Media, cancellation);
-            var report = await ArticlePreviewer.CheckPicturesAsync(
-                ReferenceEquals(next.Pictures, current.Pictures) ? [] : next.Pictures,
-                next.Body,
-                lookup
-            );
-            if (report.Refusal is not null)
-                return report.Refusal;
-            var attached = await pictures.AttachPicturesAsync(next, cancellation, lookup);
-            if (attached.ShouldRetry)
-                return MediaClient.Unavailable;
-            var late = attached.PendingPictures is null
-                ? null
-                : "Some pictures did not arrive in time. Send them again by PATCH.";
-            var edited = await storage.EditAsync(current.Id, edit with { Article = attached.Article }, cancellation);
-            return edited.Then<ArticleState>(state =>
-                state with
-                {
-                    Notice = ChangeReport.JoinNotices([state.Notice, report.Notice, late, .. attached.Changes]),
-                }
-            );
-        }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
-        {
+        var lookup = new MediumLookup(storage.Media, cancellation);
+        var report = await ArticlePreviewer.CheckPicturesAsync(
+            ReferenceEquals(next.Pictures, current.Pictures) ? [] : next.Pictures,
+            next.Body,
+            lookup
+        );
+        if (report.Refusal is not null)
+            return report.Refusal;
+        var attached = await pictures.AttachPicturesAsync(next, cancellation, lookup);
+        if (attached.ShouldRetry)
             return MediaClient.Unavailable;
-        }
+        var late = attached.PendingPictures is null
+            ? null
+            : "Some pictures did not arrive in time. Send them again by PATCH.";
+        var edited = await storage.EditAsync(current.Id, edit with { Article = attached.Article }, cancellation);
+        return edited.Then<ArticleState>(state =>
+            state with
+            {
+                Notice = ChangeReport.JoinNotices([state.Notice, report.Notice, late, .. attached.Changes]),
+            }
+        );
     }
 }

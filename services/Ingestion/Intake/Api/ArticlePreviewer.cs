@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
@@ -73,7 +74,8 @@ internal sealed class ArticlePreviewer(
                         };
                     }));
         }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
+        catch (Exception exception)
+            when (exception is OutageException or OperationCanceledException && !cancellation.IsCancellationRequested)
         {
             // The notice says so.
         }
@@ -88,7 +90,7 @@ internal sealed class ArticlePreviewer(
     }
 
     /// <summary>Refuses an unknown upload, and names killed pictures and missing alternative texts.</summary>
-    /// <exception cref="HttpRequestException">Storage cannot be reached.</exception>
+    /// <exception cref="OutageException">Storage cannot be reached.</exception>
     public static async Task<ChangeReport> CheckPicturesAsync(
         IReadOnlyList<Picture> pictures,
         string body,

@@ -76,24 +76,8 @@ internal static class DocumentsApi
         );
         if (!document.Ok || document.Value.Items.Count == 0)
             return (document.Problem ?? new Problem(document.Value!.Dropped[0])).ToHttpResult();
-        try
-        {
-            var stored = await attachedPictures.StoreAsync(document.Value, cancellation);
-            return await AcceptAsync(
-                request,
-                stored,
-                intake,
-                deliveries,
-                site.Value,
-                options.Value,
-                time,
-                cancellation
-            );
-        }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
-        {
-            return MediaClient.Unavailable.ToHttpResult();
-        }
+        var stored = await attachedPictures.StoreAsync(document.Value, cancellation);
+        return await AcceptAsync(request, stored, intake, deliveries, site.Value, options.Value, time, cancellation);
     }
 
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> AcceptAsync(

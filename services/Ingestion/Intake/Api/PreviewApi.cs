@@ -44,30 +44,23 @@ internal sealed class PreviewApi(
         );
         if (!sent.Ok)
             return sent.Problem.ToHttpResult();
-        try
-        {
-            var preview = request.Query["id"].ToString() is { Length: > 0 } id
-                ? await PreviewEditAsync(id, sent.Value, request, cancellation)
-                : await PreviewNewAsync(sent.Value, cancellation);
-            if (!preview.Ok)
-                return preview.Problem.ToHttpResult();
-            var ignored = ArticleStatement.FindIgnored(sent.Value);
-            return TypedResults.Ok(
-                preview.Value with
-                {
-                    Notice = ChangeReport.JoinNotices(
-                        preview.Value.Notice,
-                        PictureAttacher.LacksCopies(preview.Value.Article) ? NotFetched : null,
-                        ArticleNormalizer.DescribeExcessMedia(sent.Value.ToDraft()),
-                        ignored is null ? null : $"Unknown fields are ignored: {string.Join(", ", ignored)}."
-                    ),
-                }
-            );
-        }
-        catch (Exception exception) when (MediaClient.IsUnavailable(exception, cancellation))
-        {
-            return MediaClient.Unavailable.ToHttpResult();
-        }
+        var preview = request.Query["id"].ToString() is { Length: > 0 } id
+            ? await PreviewEditAsync(id, sent.Value, request, cancellation)
+            : await PreviewNewAsync(sent.Value, cancellation);
+        if (!preview.Ok)
+            return preview.Problem.ToHttpResult();
+        var ignored = ArticleStatement.FindIgnored(sent.Value);
+        return TypedResults.Ok(
+            preview.Value with
+            {
+                Notice = ChangeReport.JoinNotices(
+                    preview.Value.Notice,
+                    PictureAttacher.LacksCopies(preview.Value.Article) ? NotFetched : null,
+                    ArticleNormalizer.DescribeExcessMedia(sent.Value.ToDraft()),
+                    ignored is null ? null : $"Unknown fields are ignored: {string.Join(", ", ignored)}."
+                ),
+            }
+        );
     }
 
     private async Task<Result<ArticlePreview>> PreviewNewAsync(ArticleRequest sent, CancellationToken cancellation)
