@@ -21,7 +21,7 @@ internal static class IngestionBackup
     {
         services.AddBackupPart<IAcceptanceStore, Acceptance>(
             ServiceOptions.IngestionName,
-            "acceptances",
+            BackupPartNames.Acceptances,
             (store, cancellation) =>
                 BackupPaging.ReadPagesAsync<Acceptance>(
                     last => store.ListWaitingAsync(last?.Id ?? Guid.Empty, PageSize, cancellation),
@@ -31,6 +31,17 @@ internal static class IngestionBackup
             {
                 if ((await store.FilterWaitingAsync([acceptance.Id], cancellation)).Count == 0)
                     await store.AddAsync([acceptance], cancellation);
+                await store.ReplaceAsync(acceptance with { IsParked = null }, cancellation);
+            }
+        );
+        services.AddBackupPart<IAcceptanceStore, Acceptance>(
+            ServiceOptions.IngestionName,
+            BackupPartNames.ParkedAcceptances,
+            (_, _) => AsyncEnumerable.Empty<Acceptance>(),
+            async (store, acceptance, cancellation) =>
+            {
+                if ((await store.FilterWaitingAsync([acceptance.Id], cancellation)).Count == 0)
+                    await store.AddAsync([acceptance with { IsParked = true }], cancellation);
             }
         );
         services.AddBackupPart<IAcceptanceStore, ReceiptState>(

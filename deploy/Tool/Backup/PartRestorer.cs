@@ -17,7 +17,8 @@ internal static class PartRestorer
         PartManifest part,
         HashSet<long> skippedLines,
         ProgressLine progress,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        string? target = null
     )
     {
         var done = 0L;
@@ -31,7 +32,7 @@ internal static class PartRestorer
             async (chunk, stopping) =>
             {
                 using var content = new ByteArrayContent(chunk.Content);
-                await site.PostAsync($"/api/backup/{Uri.EscapeDataString(part.Name)}", content, stopping);
+                await site.PostAsync($"/api/backup/{Uri.EscapeDataString(target ?? part.Name)}", content, stopping);
                 var count = Interlocked.Add(ref done, chunk.Count);
                 progress.Show(
                     string.Create(CultureInfo.InvariantCulture, $"{part.Name}: {count:N0} of {part.Count:N0}")

@@ -102,6 +102,18 @@ internal static class RestoreCommand
             .Reverse()
             .OrderByDescending(part => OptionalService.Audience.Stores(part.Name))
             .ToList();
+        // An article whose embargo has passed since the backup must not come out before its postponement is back.
+        if (contents.Parts.Contains(BackupPartNames.ParkedAcceptances))
+            foreach (var part in parts.Where(part => part.Name == BackupPartNames.Acceptances))
+                await PartRestorer.SendAsync(
+                    site,
+                    folder,
+                    part,
+                    [],
+                    progress,
+                    cancellation,
+                    BackupPartNames.ParkedAcceptances
+                );
         // Removals come first, so that a removed webhook hears of no restored article.
         foreach (var part in parts)
             await log.ApplyRemovalsAsync(part.Name, cancellation);

@@ -3,6 +3,12 @@ namespace Broadsheet.Contracts;
 /// <summary>Names of a backup's parts, as the API and the command line know them.</summary>
 public static class BackupPartNames
 {
+    /// <summary>The part with the writes that Storage had not confirmed.</summary>
+    public const string Acceptances = "acceptances";
+
+    /// <summary>An empty part, to which a restore sends those writes first. They hold back their articles.</summary>
+    public const string ParkedAcceptances = "parked-acceptances";
+
     /// <summary>The part with the ids of erased articles.</summary>
     public const string Erased = "erased-articles";
 

@@ -62,6 +62,18 @@ public abstract class AcceptanceStoreTests
         };
 
     [Fact]
+    public async Task Only_an_acceptance_that_still_waits_is_replaced()
+    {
+        var parked = Acceptance() with { IsParked = true };
+        await Store.AddAsync([parked], none);
+
+        await Store.ReplaceAsync(parked with { IsParked = null }, none);
+        await Store.ReplaceAsync(Acceptance(second: 1), none);
+
+        Assert.Null(Assert.Single(await Store.ListWaitingAsync(Guid.Empty, 9, none)).IsParked);
+    }
+
+    [Fact]
     public async Task The_writes_of_some_articles_and_the_takedowns_are_listed_in_their_order()
     {
         var inHand = Acceptance(second: 0);

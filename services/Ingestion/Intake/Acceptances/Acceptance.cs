@@ -52,6 +52,9 @@ internal sealed record Acceptance
     /// </summary>
     public bool? IsTakedown { get; init; }
 
+    /// <summary>True while a restore brings the articles back. It holds back its own, and is not sent yet.</summary>
+    public bool? IsParked { get; init; }
+
     /// <summary>The event for an article.</summary>
     internal ArticleReceived ToEvent() =>
         new()

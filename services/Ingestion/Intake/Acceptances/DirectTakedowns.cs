@@ -32,7 +32,7 @@ internal sealed class DirectTakedowns(
             last => store.ListTakedownsAsync(last?.Id ?? Guid.Empty, PageSize, stopping),
             stopping
         );
-        var overdue = await waiting.Where(IsOverdue).ToListAsync(stopping);
+        var overdue = await waiting.Where(one => one.IsParked is null && IsOverdue(one)).ToListAsync(stopping);
         // Storage may wait some seconds for the broker before it responds.
         var together = new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = stopping };
         // The loop's own token ends with it, and late pictures are followed for longer.

@@ -72,6 +72,9 @@ internal interface IAcceptanceStore
     /// <summary>Cuts down those of the receipts that can still expire, see <see cref="ReceiptRetention"/>.</summary>
     Task ExpireAsync(IReadOnlyList<string> ids, DateTimeOffset before, CancellationToken cancellation);
 
+    /// <summary>Replaces the acceptance with this id, if it still waits.</summary>
+    Task ReplaceAsync(Acceptance acceptance, CancellationToken cancellation);
+
     /// <summary>Restores a receipt from a backup, in place of the one that the article has.</summary>
     Task RestoreReceiptAsync(ReceiptState receipt, CancellationToken cancellation);
 

@@ -212,6 +212,9 @@ internal sealed class MongoAcceptanceStore : IAcceptanceStore
                 .ToListAsync(cancellation)
         ).ToHashSet();
 
+    public Task ReplaceAsync(Acceptance acceptance, CancellationToken cancellation) =>
+        acceptances.ReplaceOneAsync(known => known.Id == acceptance.Id, acceptance, cancellationToken: cancellation);
+
     public Task RemoveAsync(Guid id, CancellationToken cancellation) =>
         acceptances.DeleteOneAsync(acceptance => acceptance.Id == id, cancellation);
 

@@ -306,6 +306,7 @@ internal sealed partial class Outbox(
             var now = time.Now();
             var due = page.Where(acceptance =>
                     !queuedIds.ContainsKey(acceptance.Id)
+                    && acceptance.IsParked is null
                     && !failed.Contains(acceptance.Id)
                     && StoredTimes.IsDue(
                         sender.GetNextAttempt(acceptance.Id) ?? acceptance.ReceivedAt + SweepInterval,

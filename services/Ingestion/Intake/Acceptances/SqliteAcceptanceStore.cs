@@ -121,6 +121,17 @@ internal sealed class SqliteAcceptanceStore(SqliteDatabase sqlite) : IAcceptance
             )
         ).ToHashSet();
 
+    public Task ReplaceAsync(Acceptance acceptance, CancellationToken cancellation) =>
+        sqlite.WriteAsync(
+            connection =>
+                connection.Execute(
+                    "UPDATE acceptances SET json = $json WHERE id = $id",
+                    ("$id", Key(acceptance.Id)),
+                    ("$json", JsonSerializer.Serialize(acceptance, JsonDefaults.Options))
+                ),
+            cancellation
+        );
+
     public Task RemoveAsync(Guid id, CancellationToken cancellation) =>
         sqlite.WriteAsync(
             connection => connection.Execute("DELETE FROM acceptances WHERE id = $id", ("$id", Key(id))),
