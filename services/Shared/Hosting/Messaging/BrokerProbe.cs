@@ -4,21 +4,30 @@ using RabbitMQ.Client;
 namespace Broadsheet.Hosting.Messaging;
 
 /// <summary>
-/// Sends this process a message through RabbitMQ every second. A broker that is short of memory or disk keeps its
-/// connections open but takes no messages (https://www.rabbitmq.com/docs/alarms), and so does one that hangs.
+/// Passes a message through RabbitMQ every two seconds. A broker that is short of memory or disk keeps its connections
+/// open but takes no messages (https://www.rabbitmq.com/docs/alarms). So does one that hangs, or has lost its quorum.
 /// </summary>
 internal sealed class BrokerProbe(Uri broker, BusConnectionMonitor monitor)
-    : Job(new("broker-probes", Tick) { FirstPause = Tick, IsMonitor = true })
+    : Job(new("broker-probes", 2 * Tick) { FirstPause = Tick, IsMonitor = true })
 {
+    // All processes share it. It is a quorum queue, because the events depend on those.
+    private const string Queue = "broker-probes";
+
     // Ticks are counted instead of the time, because a process that was paused must not blame the broker.
     private const int MaxTicks = 5;
 
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
 
+    private static readonly Dictionary<string, object?> QueueArguments = new()
+    {
+        ["x-queue-type"] = "quorum",
+        ["x-max-length"] = 100,
+        ["x-expires"] = (int)TimeSpan.FromHours(1).TotalMilliseconds,
+    };
+
     private IConnection? connection;
     private IChannel? channel;
-    private string queue = "";
 
     // A probe that hangs is awaited again and not replaced: a blocked broker would keep each abandoned connection.
     private Task? probe;
@@ -39,11 +48,10 @@ internal sealed class BrokerProbe(Uri broker, BusConnectionMonitor monitor)
 
     public override Task ReleaseAsync(CancellationToken cancellation) => CloseAsync(cancellation);
 
-    private async Task SendAsync(IChannel open, CancellationToken stopping)
+    private static async Task SendAsync(IChannel open, CancellationToken stopping)
     {
-        await open.BasicPublishAsync(exchange: "", queue, ReadOnlyMemory<byte>.Empty, stopping);
-        if (await open.BasicGetAsync(queue, autoAck: true, stopping) is null)
-            throw new IOException("The broker confirmed a message that its queue does not have.");
+        await open.BasicPublishAsync(exchange: "", Queue, ReadOnlyMemory<byte>.Empty, stopping);
+        await open.BasicGetAsync(Queue, autoAck: true, stopping);
     }
 
     private async Task<IChannel> OpenAsync(CancellationToken stopping)
@@ -66,7 +74,14 @@ internal sealed class BrokerProbe(Uri broker, BusConnectionMonitor monitor)
             publisherConfirmationTrackingEnabled: true
         );
         var opened = await connection.CreateChannelAsync(confirming, timeout.Token);
-        queue = (await opened.QueueDeclareAsync(cancellationToken: timeout.Token)).QueueName;
+        await opened.QueueDeclareAsync(
+            Queue,
+            durable: true,
+            exclusive: false,
+            autoDelete: false,
+            QueueArguments,
+            cancellationToken: timeout.Token
+        );
         channel = opened;
         return opened;
     }
