@@ -1,7 +1,5 @@
-using System.Diagnostics;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
@@ -59,26 +57,6 @@ public sealed class HeldStorySite : DistributedSite
             await MemberSite.AddOffersAsync(this);
     }
 
-    private async Task SetMemoryLimitAsync(string size)
-    {
-        var root = ServerProcess.RequireBackingServers();
-        var start = new ProcessStartInfo(
-            Path.Combine(root, "lib/rabbitmq/sbin/rabbitmqctl"),
-            ["--quiet", "--node", "broadsheet@localhost", "set_vm_memory_high_watermark", "absolute", size]
-        )
-        {
-            RedirectStandardError = true,
-            Environment =
-            {
-                ["HOME"] = GetDataFolder("rabbitmq"),
-                ["PATH"] = $"{root}/bin:{Environment.GetEnvironmentVariable("PATH")}",
-                ["ERL_EPMD_PORT"] = (BrokerPort + 3).ToString(),
-                ["RABBITMQ_CTL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1}",
-            },
-        };
-        using var process = Process.Start(start)!;
-        var errors = await process.StandardError.ReadToEndAsync().WaitAsync(DefaultTimeout);
-        await process.WaitForExitAsync().WaitAsync(DefaultTimeout);
-        Assert.True(process.ExitCode == 0, errors);
-    }
+    private Task<string> SetMemoryLimitAsync(string size) =>
+        BrokerControl.RunAsync(this, $"set_vm_memory_high_watermark absolute {size}");
 }

@@ -1,7 +1,5 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Upgrades;
@@ -16,32 +14,8 @@ internal static class BrokerQueues
     public static async Task<List<(string Name, bool Expires)>> ListUnusedAsync(DistributedSite site)
     {
         await Task.Delay(StatisticsLag);
-        var root = ServerProcess.RequireBackingServers();
-        var port = $"{LoopbackPorts.Reserve()}";
-        var start = new ProcessStartInfo(
-            Path.Combine(root, "lib/rabbitmq/sbin/rabbitmqctl"),
-            "--node broadsheet@localhost --quiet --formatter json list_queues name consumers arguments"
-        )
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            // As in tests/backing/run.
-            Environment =
-            {
-                ["HOME"] = site.GetDataFolder("rabbitmq"),
-                ["PATH"] = $"{root}/bin:{Environment.GetEnvironmentVariable("PATH")}",
-                ["ERL_EPMD_ADDRESS"] = "127.0.0.1",
-                ["ERL_EPMD_PORT"] = $"{site.BrokerPort + 3}",
-                ["RABBITMQ_CTL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1}",
-                ["RABBITMQ_CTL_DIST_PORT_MIN"] = port,
-                ["RABBITMQ_CTL_DIST_PORT_MAX"] = port,
-            },
-        };
-        using var process = Process.Start(start)!;
-        var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        await process.WaitForExitAsync().WaitAsync(TestSite.DefaultTimeout);
-        Assert.True(process.ExitCode == 0, await output + await errors);
-        var queues = JsonNode.Parse(await output)!.AsArray();
+        var listed = await BrokerControl.RunAsync(site, "--formatter json list_queues name consumers arguments");
+        var queues = JsonNode.Parse(listed)!.AsArray();
         Assert.Contains(queues, queue => (string?)queue!["name"] == "store-article");
         return
         [
