@@ -275,7 +275,7 @@ public sealed partial class SqliteDatabase : IDisposable
         try
         {
             if (!Integrity.IsChecking && new FileInfo(log) is { Exists: true, Length: > MaxLogBytes })
-                TruncateLog();
+                reserve.Attempt(TruncateLog);
         }
         catch (SqliteException exception) when (SqliteReserve.IsNeeded(exception))
         {

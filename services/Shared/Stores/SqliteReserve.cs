@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Broadsheet.Hosting.Disk;
 using Microsoft.Data.Sqlite;
 
@@ -10,6 +11,7 @@ namespace Broadsheet.Stores;
 internal sealed class SqliteReserve(string path, SqliteConnection writer)
 {
     // https://www.sqlite.org/rescode.html
+    private const int IoError = 10;
     private const int Full = 13;
     private const int CannotGrowSharedMemory = 4874;
 
@@ -22,7 +24,7 @@ internal sealed class SqliteReserve(string path, SqliteConnection writer)
         for (var attempt = 0; ; attempt++)
             try
             {
-                write();
+                Attempt(write);
                 return;
             }
             catch (SqliteException exception) when (IsNeeded(exception))
@@ -33,6 +35,24 @@ internal sealed class SqliteReserve(string path, SqliteConnection writer)
                 RewindLog();
             }
     }
+
+    /// <summary>Runs a write once. A quota that is used up fails it like a full disk.</summary>
+    public void Attempt(Action write)
+    {
+        try
+        {
+            write();
+        }
+        // SQLite knows only ENOSPC as a full disk, and takes EDQUOT for a fault of the device.
+        catch (SqliteException exception)
+            when (exception.SqliteErrorCode == IoError && DiskFullException.IsReason(GetSystemError(writer.Handle!)))
+        {
+            throw new SqliteException("The database or disk is full, or its quota is used up.", Full);
+        }
+    }
+
+    [DllImport("e_sqlite3", EntryPoint = "sqlite3_system_errno")]
+    private static extern int GetSystemError(SafeHandle connection);
 
     // Half of the slice goes to the log at once, where no other program can take it. SQLite ignores zeros behind the
     // last valid frame, and overwrites them: https://www.sqlite.org/fileformat2.html#walformat. It has no POSIX lock on
@@ -60,7 +80,7 @@ internal sealed class SqliteReserve(string path, SqliteConnection writer)
         {
             using var command = writer.CreateCommand();
             command.CommandText = "PRAGMA wal_checkpoint(PASSIVE)";
-            command.ExecuteNonQuery();
+            Attempt(() => command.ExecuteNonQuery());
         }
         catch (SqliteException exception) when (IsNeeded(exception))
         {

@@ -89,8 +89,7 @@ internal readonly record struct StoreFailure(int Status, string Detail)
             HttpRequestException { StatusCode: HttpStatusCode.InsufficientStorage } => Full,
             IOException io when DiskFullException.IsReason(io) => Full,
             MongoException mongo when ListCodes(mongo).Contains(MongoOutOfDiskSpace) => Full,
-            MongoException
-                when exception.Message.Contains("No space left on device", StringComparison.OrdinalIgnoreCase) => Full,
+            MongoException when DiskFullException.IsMentioned(exception.Message) => Full,
             MongoAuthenticationException => Refused,
             MongoConnectionException
             or MongoConnectionPoolPausedException

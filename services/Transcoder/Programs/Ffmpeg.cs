@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Disk;
 using Broadsheet.Transcoder.Plans;
 
 namespace Broadsheet.Transcoder.Programs;
@@ -183,7 +184,7 @@ internal sealed class Ffmpeg(
                 ending.Token
             );
             // Some versions report a full disk and still end with 0.
-            if (errors.Contains("No space left on device", StringComparison.Ordinal))
+            if (DiskFullException.IsMentioned(errors))
                 throw new ConversionException(RecordingFault.NoSpace, errors);
             if (exitCode != 0)
                 throw new ConversionException(FindFault(errors), $"Exit code {exitCode}. {errors}");

@@ -11,5 +11,14 @@ public sealed class DiskFullException : IOException
         : base("The disk of the data folder is full.") { }
 
     /// <summary>Whether the system has failed a write for lack of space.</summary>
-    public static bool IsReason(IOException exception) => Codes.Contains(exception.HResult);
+    public static bool IsReason(IOException exception) => IsReason(exception.HResult);
+
+    /// <summary>Whether an error number of the system means a lack of space.</summary>
+    public static bool IsReason(int errorNumber) => Codes.Contains(errorNumber);
+
+    /// <summary>Whether another program's message has the system's words for a lack of space.</summary>
+    public static bool IsMentioned(string text) =>
+        text.Contains("No space left on device", StringComparison.OrdinalIgnoreCase)
+        // The C libraries differ in the first word.
+        || text.Contains("quota exceeded", StringComparison.OrdinalIgnoreCase);
 }

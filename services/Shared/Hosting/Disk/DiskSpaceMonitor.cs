@@ -215,7 +215,7 @@ public sealed partial class DiskSpaceMonitor : Job
         text is not null
         && (
             text.Contains("database or disk is full", StringComparison.Ordinal)
-            || text.Contains("No space left on device", StringComparison.Ordinal)
+            || DiskFullException.IsMentioned(text)
             || text.Contains("disk of the data folder is full", StringComparison.Ordinal)
         );
 
