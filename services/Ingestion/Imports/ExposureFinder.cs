@@ -56,7 +56,10 @@ internal sealed class ExposureFinder(
         )
             return null;
         // While Storage does not answer, a needless warning is better than none.
-        var article = (await storage.FindStateAsync(id, cancellation).OrNullIfUnavailableAsync())?.Article;
+        var state = await storage.FindStateAsync(id, cancellation).CatchOutageAsync();
+        if (state.Problem is { IsErased: true })
+            return null;
+        var article = state.Value?.Article;
         // The import itself restricts an article that nobody has edited.
         if (
             post.Target == ImportTarget.Article

@@ -1,6 +1,5 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Stores.Documents;
 
@@ -61,10 +60,10 @@ internal sealed class ScheduledFileRedirector(
     {
         foreach (var waiting in await imported.ListAsync(ImportedItem.SelectByPrefix(Prefix), stopping))
         {
-            var state = await storage.FindStateAsync(waiting.ArticleId!, stopping).OrNullIfMissingAsync();
-            if (state?.Article.IsErased() == true)
+            var state = await storage.FindStateAsync(waiting.ArticleId!, stopping);
+            if (state.Problem is { IsErased: true })
                 await imported.RemoveAsync(waiting.Id, stopping);
-            else if (state is { State: ArticleStates.Published, Article: { RestrictedTo: null } article })
+            else if (state.Value is { State: ArticleStates.Published, Article: { RestrictedTo: null } article })
                 await RedirectAsync(waiting, article, stopping);
         }
     }

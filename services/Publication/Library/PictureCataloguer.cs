@@ -1,6 +1,5 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Site;
 
 namespace Broadsheet.Publication.Library;
@@ -22,16 +21,19 @@ internal sealed partial class PictureCataloguer(
                 if (!await catalog.CoversAsync(entry, cancellation))
                     missing.Add(entry);
             // The source of a killed article may send it again, and must not bring erased words back.
-            if (
-                missing.Count > 0
-                && (await storage.FindStateAsync(article.Id, cancellation).OrNullIfMissingAsync())?.Article.Kill is null
-            )
+            if (missing.Count > 0 && !await IsKilledAsync(article.Id, cancellation))
                 await Task.WhenAll(missing.Select(entry => catalog.AddAsync(entry, cancellation)));
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)
         {
             Log.Failed(logger, article.Id, exception);
         }
+    }
+
+    private async Task<bool> IsKilledAsync(string id, CancellationToken cancellation)
+    {
+        var state = await storage.FindStateAsync(id, cancellation);
+        return state.Ok ? state.Value.Article.Kill is not null : state.Problem.IsErased;
     }
 
     private static MediaEntry CreateEntry(Article article, Medium medium) =>

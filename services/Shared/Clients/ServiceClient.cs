@@ -116,6 +116,7 @@ public abstract class ServiceClient(IHttpClientFactory clients, TimeProvider tim
         var read = ProblemFields.Read(problem.Detail ?? response.ReasonPhrase ?? "", status, problem.Extensions) with
         {
             Extensions = problem.Extensions.AsReadOnly(),
+            IsErased = response.Headers.Contains(Erasure.Header),
         };
         return status == StatusCodes.Status503ServiceUnavailable ? throw new OutageException(read) : read;
     }

@@ -11,6 +11,9 @@ public static class Erasure
     /// <summary>The version of every tombstone.</summary>
     public const int Version = int.MaxValue;
 
+    /// <summary>The header of Storage's 404 for an erased article. The public API does not pass it on.</summary>
+    public const string Header = "Article-Erased";
+
     /// <summary>Whether the article is a tombstone.</summary>
     public static bool IsErased(this Article article) => article.Version == Version;
 

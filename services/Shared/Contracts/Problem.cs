@@ -16,6 +16,9 @@ public sealed record Problem(string Detail, int Status = 400)
     /// <summary>Whether another server could not be reached or did not finish its answer.</summary>
     public bool IsUnreachable { get; init; }
 
+    /// <summary>Whether a 404 is about an article that was erased. Only the site's own services learn that.</summary>
+    public bool IsErased { get; init; }
+
     /// <summary>Status that another server answered, if that is the problem.</summary>
     public int? RemoteStatus { get; init; }
 

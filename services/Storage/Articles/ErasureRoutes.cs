@@ -18,7 +18,10 @@ internal static class ErasureRoutes
         );
     }
 
-    /// <summary>Makes endpoints with the parameter <c>id</c> treat an erased article as an unknown one.</summary>
+    /// <summary>
+    /// Makes endpoints with the parameter <c>id</c> respond for an erased article as for an unknown one, but with
+    /// <see cref="Erasure.Header"/>.
+    /// </summary>
     public static RouteGroupBuilder HideErased(this RouteGroupBuilder group) =>
         group.AddEndpointFilter(
             async (invocation, next) =>
@@ -26,9 +29,10 @@ internal static class ErasureRoutes
                 var context = invocation.HttpContext;
                 var id = (string)context.GetRouteValue("id")!;
                 var store = context.RequestServices.GetRequiredService<IArticleStore>();
-                return (await store.FindAsync(id, context.RequestAborted))?.Article.IsErased() == true
-                    ? ArticleHistory.NotFound(id)
-                    : await next(invocation);
+                if ((await store.FindAsync(id, context.RequestAborted))?.Article.IsErased() != true)
+                    return await next(invocation);
+                context.Response.Headers[Erasure.Header] = "true";
+                return ArticleHistory.NotFound(id);
             }
         );
 
