@@ -107,11 +107,23 @@ internal sealed partial class LatePictureSender(
         if (!await IsNewestAsync(late.ArticleId, pending.Fingerprint, stopping))
             return true;
 
+        // An outage of any length is waited out: Storage has not taken the article either.
+        var acceptanceId = Guid.Parse(late.Id);
+        var isLastAttempt =
+            time.Now() - Acceptance.GetTime(acceptanceId) >= MaxAge
+            && (await store.FilterWaitingAsync([acceptanceId], stopping)).Count == 0;
         var result = await pictures.AttachPicturesAsync(pending.Article, stopping, extraWait: MaxAge);
-        if (result.ShouldRetry && time.Now() - Acceptance.GetTime(Guid.Parse(late.Id)) < MaxAge)
+        if (result.ShouldRetry && !isLastAttempt)
             return false;
 
-        await RecordMissingAsync(pending.Fingerprint, result, stopping);
+        await RecordMissingAsync(
+            pending.Fingerprint,
+            result with
+            {
+                Changes = [.. result.Changes, .. result.Unstored],
+            },
+            stopping
+        );
         var hasMore = ArticlePictures.CountFetched(result.Article) > late.Fetched;
         // Resolved late, because the outbox needs this class.
         if (hasMore && await IsNewestAsync(late.ArticleId, pending.Fingerprint, stopping))

@@ -4,10 +4,15 @@ namespace Broadsheet.Content.Pictures;
 
 /// <summary>An article with the pictures that arrived in time.</summary>
 /// <param name="Article">The article.</param>
-/// <param name="PendingPictures">Ends when the late pictures have arrived or failed; null if none are late.</param>
+/// <param name="PendingPictures">
+/// Ends when the late downloads have ended; null if no picture is late or must be stored again.
+/// </param>
 /// <param name="ShouldRetry">A picture was fetched but could not be stored, because Storage cannot be reached.</param>
 public sealed record PictureAttachResult(Article Article, Task? PendingPictures, bool ShouldRetry)
 {
     /// <summary>One sentence for each picture that is missing, with the reason. Late pictures are not listed.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
+
+    /// <summary>One sentence for each picture that Storage has not taken, for a caller that gives up on them.</summary>
+    public IReadOnlyList<string> Unstored { get; init; } = [];
 }

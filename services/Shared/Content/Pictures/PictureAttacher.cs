@@ -102,8 +102,12 @@ public sealed partial class PictureAttacher(
         var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
         if (attached is not null)
             await attached(illustrated, media.Values, cancellation);
-        return new PictureAttachResult(illustrated, pending, imported.Values.Any(one => one.ShouldRetry))
+        var unstored = imported.Where(one => one.Value.ShouldRetry).Select(one => one.Key).ToList();
+        return new PictureAttachResult(illustrated, unstored is [] ? pending : all, ShouldRetry: unstored is not [])
         {
+            Unstored = unstored.ConvertAll(key =>
+                $"The picture {key} was left out. It could not be stored. Send the article again."
+            ),
             Changes = [.. DescribeMissing(article, imported), .. DescribeCaptions(article, texts)],
         };
     }
@@ -135,11 +139,8 @@ public sealed partial class PictureAttacher(
     {
         var requests = ListRequests(article).ToList();
         foreach (var request in requests)
-            if (imported.GetValueOrDefault(request.Key) is { Medium: null } failed)
-                yield return Describe(
-                    request,
-                    failed.ShouldRetry ? "It could not be stored. Send the article again." : failed.Reason
-                );
+            if (imported.GetValueOrDefault(request.Key) is { Medium: null, ShouldRetry: false } failed)
+                yield return Describe(request, failed.Reason);
         // Uploads have had their notice.
         foreach (var request in requests.Where(one => one.Address is not null && FindUploadedId(one.Address) is null))
         {
