@@ -19,6 +19,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Hosting.Senders;
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Site.Sponsors;
 using MassTransit;
 using Microsoft.AspNetCore.Connections;
@@ -144,10 +145,15 @@ public static class GatewayService
                 services.GetRequiredService<TimeProvider>(),
                 services.GetRequiredService<IOptions<GatewayOptions>>().Value,
                 services.GetRequiredService<ILogger<RenderingClient>>(),
-                kind
+                kind,
+                FindSiteAddress(services.GetRequiredService<IOptions<SiteOptions>>().Value)
             )
         );
     }
+
+    // A gateway that was never given an address cannot judge that of a page.
+    private static string? FindSiteAddress(SiteOptions site) =>
+        AddressRules.IsLocal(site.Address) ? null : AddressRules.ToAscii(site.Address);
 
     private static void AddMembers(WebApplicationBuilder builder)
     {

@@ -115,7 +115,7 @@ internal class PageCache(
             return true;
         }
         // Not while the broker is unreachable: the page may have changed without an event.
-        if (validity != PageValidity.Valid || isDisconnected || age >= 2 * options.Life)
+        if (validity != PageValidity.Valid || isDisconnected || age >= 2 * GetLife(entry.Page))
             return false;
         if (entry.TryClaimRefresh())
             _ = RenderOnceAsync(entry.Target);
@@ -183,7 +183,10 @@ internal class PageCache(
     }
 
     private bool IsYoung(CacheEntry entry, TimeSpan age) =>
-        age < TimeToLive && (!entry.Page.IsProvisional || age < ProvisionalLife);
+        age < GetLife(entry.Page) && (!entry.Page.IsProvisional || age < ProvisionalLife);
+
+    private TimeSpan GetLife(RenderedPage page) =>
+        page.IsIncomplete && RenderedPage.IncompleteLife < TimeToLive ? RenderedPage.IncompleteLife : TimeToLive;
 
     private CacheEntry? FindFresh(string target)
     {

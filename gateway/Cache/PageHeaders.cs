@@ -15,8 +15,8 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
     private const string StalePictureControl = "public, max-age=60";
 
     private readonly bool showTags = options.Value.ShowTags || !string.IsNullOrEmpty(cdn.Value.PurgeAddress);
-    private readonly string? cacheControl = cdn.Value.CacheControl;
-    private readonly string cdnControl = cdn.Value.CdnControl;
+    private readonly CdnControls usual = new(cdn.Value);
+    private readonly CdnControls brief = new(cdn.Value.LimitLife(RenderedPage.IncompleteLife));
 
     /// <summary>
     /// Creates all headers except <c>Date</c>, <c>Age</c> and <c>Content-Length</c>. <paramref name="coding"/> is the
@@ -33,6 +33,7 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
         if (page.IsCompressible)
             yield return new("Vary", "Accept-Encoding");
         var isPicture = page.Kind == ContentKind.Picture;
+        var (cacheControl, cdnControl) = page.IsIncomplete ? brief : usual;
         // The purge for a stale page has passed already, so the CDN must not keep it.
         var isForCdn =
             !isPicture && !isPrivate && page.IsCacheable && cacheControl is not null && state != CacheState.Stale;
@@ -65,5 +66,11 @@ internal sealed class PageHeaders(IOptions<GatewayOptions> options, IOptions<Cdn
         }
         if (coding is ContentCoding.Brotli or ContentCoding.Gzip)
             yield return new("Content-Encoding", coding == ContentCoding.Brotli ? "br" : "gzip");
+    }
+
+    private sealed record CdnControls(string? CacheControl, string CdnControl)
+    {
+        public CdnControls(CdnOptions cdn)
+            : this(cdn.CacheControl, cdn.CdnControl) { }
     }
 }

@@ -31,6 +31,9 @@ internal sealed class RenderedPage
         "X-Robots-Tag",
     ];
 
+    /// <summary>The lifetime of a page that <see cref="IsIncomplete"/>, here and in a CDN.</summary>
+    public static readonly TimeSpan IncompleteLife = TimeSpan.FromSeconds(5);
+
     // Compressing smaller bodies saves no packet.
     private const int MinCompressedBytes = 256;
 
@@ -106,6 +109,7 @@ internal sealed class RenderedPage
         RestrictedTo = JoinHeader(PageHeaderNames.RestrictedTo) is { Length: > 0 } levels ? levels.Split(' ') : null;
         IsTeaser = JoinHeader(PageHeaderNames.Variant) == nameof(PageVariant.Teaser);
         SponsorId = JoinHeader(PageHeaderNames.Sponsor) is { Length: > 0 } sponsor ? sponsor : null;
+        IsIncomplete = response.Headers.Contains(PageHeaderNames.Incomplete);
         IsSupplement = response.Headers.Contains(PageHeaderNames.Supplement);
         IsWebPage =
             Status == StatusCodes.Status200OK
@@ -141,6 +145,9 @@ internal sealed class RenderedPage
 
     /// <summary>Whether this is a picture that stands in until Storage has made the requested format.</summary>
     public bool IsProvisional => Kind == ContentKind.Picture && ETag is null;
+
+    /// <inheritdoc cref="PageHeaderNames.Incomplete"/>
+    public bool IsIncomplete { get; }
 
     /// <summary>Whether scripts of other sites may read it. The fast path passes no middleware.</summary>
     public bool IsCrossOrigin { get; init; }

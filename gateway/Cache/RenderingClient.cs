@@ -8,14 +8,16 @@ namespace Broadsheet.Gateway.Cache;
 
 /// <summary>
 /// Requests pages from Rendering, or pictures from Storage. It never retries: the cache can serve a stale page at once,
-/// and other readers are better served by a quick 503.
+/// and other readers are better served by a quick 503. A page that was made for another address than
+/// <c>siteAddress</c> is marked as one that nobody may store.
 /// </summary>
 internal sealed partial class RenderingClient(
     HttpClient rendering,
     TimeProvider time,
     GatewayOptions options,
     ILogger<RenderingClient> logger,
-    ContentKind kind = ContentKind.Page
+    ContentKind kind = ContentKind.Page,
+    string? siteAddress = null
 ) : IDisposable
 {
     /// <summary>Maximum size of a page in bytes.</summary>
@@ -35,6 +37,7 @@ internal sealed partial class RenderingClient(
     private readonly ConcurrencyLimiter newPageLimiter = CreateLimiter(options, kind);
     private readonly string service = kind == ContentKind.Page ? "Rendering" : "Storage";
     private int isReachable = -1;
+    private string? otherAddress;
 
     /// <summary>Whether Rendering has answered since the start of the process.</summary>
     public bool HasAnswered { get; private set; }
@@ -75,6 +78,8 @@ internal sealed partial class RenderingClient(
                 .ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             if (knownETag is not null && response.StatusCode == HttpStatusCode.NotModified)
                 return MarkReachable(new(true, null));
+            if (IsForOtherAddress(response))
+                response.Headers.CacheControl = new() { NoStore = true };
             var page = new RenderedPage(response, await response.Content.ReadAsByteArrayAsync(timeout.Token), kind)
             {
                 IsCrossOrigin = CrossOriginPolicy.IsOpen(url.Split('?')[0]),
@@ -130,6 +135,19 @@ internal sealed partial class RenderingClient(
         }
     }
 
+    // During a rolling move, some processes still have the former address. Release 0.6 names none.
+    private bool IsForOtherAddress(HttpResponseMessage response)
+    {
+        if (siteAddress is null || !response.Headers.TryGetValues(PageHeaderNames.Address, out var values))
+            return false;
+        var address = values.First();
+        if (address == siteAddress)
+            return false;
+        if (Interlocked.Exchange(ref otherAddress, address) != address)
+            Log.OtherAddress(logger, address, siteAddress);
+        return true;
+    }
+
     private RenderingReply MarkReachable(RenderingReply reply)
     {
         if (Interlocked.Exchange(ref isReachable, 1) == 0 && HasAnswered)
@@ -156,5 +174,12 @@ internal sealed partial class RenderingClient(
 
         [LoggerMessage(Level = LogLevel.Information, Message = "{Service} is reachable again")]
         public static partial void Reachable(ILogger logger, string service);
+
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Not caching the pages that Rendering makes for {Other}, because this gateway has {Own}. "
+                + "Give every process the same Site__Address"
+        )]
+        public static partial void OtherAddress(ILogger logger, string other, string own);
     }
 }

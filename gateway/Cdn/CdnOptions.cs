@@ -49,6 +49,15 @@ public sealed class CdnOptions : IValidatableObject
     /// </summary>
     internal string CdnControl => "max-age=" + Lifetimes;
 
+    /// <summary>The same lifetimes, but at most so long unless the gateway fails.</summary>
+    internal CdnOptions LimitLife(TimeSpan limit) =>
+        new()
+        {
+            Life = Life < limit ? Life : limit,
+            StaleWhileRevalidate = StaleWhileRevalidate < limit ? StaleWhileRevalidate : limit,
+            StaleIfError = StaleIfError,
+        };
+
     private string Lifetimes =>
         string.Create(
             CultureInfo.InvariantCulture,

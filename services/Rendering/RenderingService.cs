@@ -63,7 +63,6 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
         builder.Services.AddSingleton<PageEvictor>();
-        builder.Services.AddJob<FormerAddressEviction>();
         builder.Services.AddJob<SubsectionMenus>(SubsectionMenus.Schedule, (menus, stopping) =>
             menus.RefreshAsync(stopping)
         );

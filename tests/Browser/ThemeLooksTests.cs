@@ -177,10 +177,9 @@ public sealed class ThemeLooksTests(ThemeLooksTests.SampleBrowser samples)
         public async ValueTask InitializeAsync()
         {
             await Browser.InitializeAsync();
-            // A sample that is rendered before Search has it shows no related articles for a minute. Without the
-            // restart, its page would change in the middle of a test.
+            // Pages that were made before Search had their sample expire now, and not in the middle of a test.
             if (SharedChromium.Path is not null)
-                await Browser.Site.RestartAsync();
+                await Browser.Site.AdvanceAsync(TimeSpan.FromSeconds(10));
         }
 
         public ValueTask DisposeAsync() => Browser.DisposeAsync();

@@ -143,7 +143,7 @@ internal sealed class ArticlePages(
             contexts.BuildAsync(edition, cancellation),
             mostRead.FindAsync(edition, cancellation),
             FindSameStoryAsync(article, cancellation),
-            FindRelatedAsync(article, cached, cancellation)
+            TryFindRelatedAsync(article, cached, cancellation)
         );
         var (context, sameStory) = (
             await contextTask with
@@ -156,7 +156,9 @@ internal sealed class ArticlePages(
         );
         if (isPreview)
             context = context with { IsPreview = true, OtherAddresses = [] };
-        var related = (await relatedTask)
+        var similar = await relatedTask;
+        var related = (similar ?? [])
+            .Where(other => other.Status == ArticleStatus.Published)
             .ExceptBy(sameStory.Select(other => other.Id), other => other.Id)
             .Take(MaxRelated)
             .ToList();
@@ -184,6 +186,7 @@ internal sealed class ArticlePages(
         return PageResponse.FromPage(context, view) with
         {
             Variant = variant,
+            IsIncomplete = similar is null,
             CacheControl = variant == PageVariant.Outage ? "no-store" : null,
             Article = article,
             Tags =
@@ -223,17 +226,17 @@ internal sealed class ArticlePages(
                 .Take(MaxRelated),
         ];
 
-    private async Task<IEnumerable<Article>> FindRelatedAsync(
+    // Null if Search is down, or does not have the article yet.
+    private async Task<IReadOnlyList<Article>?> TryFindRelatedAsync(
         Article article,
         IReadOnlyList<Article>? cached,
         CancellationToken cancellation
     ) =>
-        (
-            cached
-            ?? (
-                await relatedClient.FindRelatedAsync(article, cancellation) is { Count: > 0 } ids
-                    ? await model.FindAsync(ids, cancellation)
-                    : []
-            )
-        ).Where(candidate => candidate.Status == ArticleStatus.Published);
+        cached
+        ?? await relatedClient.TryFindRelatedAsync(article, cancellation) switch
+        {
+            null => null,
+            [] => [],
+            var ids => await model.FindAsync(ids, cancellation),
+        };
 }

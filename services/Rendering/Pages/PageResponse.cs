@@ -44,6 +44,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// <inheritdoc cref="PageHeaderNames.Supplement"/>
     public bool IsSupplement { get; init; }
 
+    /// <inheritdoc cref="PageHeaderNames.Incomplete"/>
+    public bool IsIncomplete { get; init; }
+
     /// <summary>Id of the sponsor on the page.</summary>
     public string? SponsorId { get; init; }
 
@@ -169,6 +172,8 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             response.Headers[PageHeaderNames.ScriptHosts] = string.Join(' ', ScriptHosts);
         if (IsSupplement)
             response.Headers[PageHeaderNames.Supplement] = "true";
+        if (IsIncomplete)
+            response.Headers[PageHeaderNames.Incomplete] = "true";
         if (SponsorId is not null)
             response.Headers[PageHeaderNames.Sponsor] = SponsorId;
         if (Location is not null)
@@ -192,7 +197,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         if (Status == StatusCodes.Status200OK && (Tags.Count > 0 || CacheControl is not null))
         {
             // No cryptographic hash: a source whose two texts have the same tag only delays its own correction.
-            var tag = new EntityTagHeaderValue('"' + Convert.ToHexStringLower(XxHash128.Hash(Content)) + '"');
+            // The complete page may have the same text, and must still replace the incomplete one in every cache.
+            var hash = XxHash128.Hash(Content, seed: IsIncomplete ? 1 : 0);
+            var tag = new EntityTagHeaderValue('"' + Convert.ToHexStringLower(hash) + '"');
             response.Headers.ETag = tag.ToString();
             if (Matches(request.Headers.IfNoneMatch, tag))
             {

@@ -12,6 +12,7 @@ using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Themes;
 using Broadsheet.Rendering.Themes.Checks;
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Themes;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
@@ -36,6 +37,14 @@ internal static partial class PageRoutes
         // A mistake in one of the publication's files ends the start.
         PublicationProfile.For(options.Value);
         var pages = routes.MapGroup("").ExcludeFromDescription().AddEndpointFilter(ShowErrorPageAsync);
+        var address = AddressRules.ToAscii(options.Value.Address);
+        pages.AddEndpointFilter(
+            (invocation, next) =>
+            {
+                invocation.HttpContext.Response.Headers[PageHeaderNames.Address] = address;
+                return next(invocation);
+            }
+        );
         // Only a process of its own can have been down while articles were killed.
         var broker = routes.ServiceProvider.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMQ");
         if (!string.IsNullOrEmpty(broker))

@@ -37,9 +37,9 @@ internal static class RelatedArticles
 
     /// <summary>
     /// Returns the ids of at most <paramref name="count"/> articles, the most related first. Two of them have a picture
-    /// if there are such. Empty for an unknown article, or if no other is related.
+    /// if there are such. Empty if no other is related, and null for an article that is not in the index.
     /// </summary>
-    public static async Task<IReadOnlyList<string>> FindRelatedAsync(
+    public static async Task<IReadOnlyList<string>?> FindRelatedAsync(
         this IIndexView index,
         string id,
         int count,
@@ -49,7 +49,7 @@ internal static class RelatedArticles
         var articleTerm = new Term(IndexFields.Id, id);
         var own = (await index.RankAsync(new(new TermQuery(articleTerm)), new(1))).Hits;
         if (await index.LoadAsync(own) is not [var article])
-            return [];
+            return null;
         var counts = CountTerms(article);
         var (significantTerms, topicQueries) = await index.ReadTermsAsync(terms =>
             (GetSignificantTerms(terms, counts), CreateTopicQueries(terms, article))

@@ -13,8 +13,8 @@ internal sealed class RelatedQueue(ISearchEngine engine, TimeProvider time)
 
     private readonly FairSemaphore places = new(engine.MaxOptionalQueries);
 
-    /// <summary>Ids of the articles that are related to one, the most related first.</summary>
-    public async Task<IReadOnlyList<string>> FindAsync(string id, CancellationToken cancellation)
+    /// <summary>Ids of the articles that are related to one, the most related first; null if it is not indexed.</summary>
+    public async Task<IReadOnlyList<string>?> FindAsync(string id, CancellationToken cancellation)
     {
         using var place = await places.WaitUntilIdleAsync(cancellation);
         using var index = engine.OpenView(cancellation);

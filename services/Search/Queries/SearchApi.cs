@@ -57,8 +57,15 @@ internal static class SearchApi
     private static async Task<Ok<IReadOnlyList<string>>> FindRelatedAsync(
         string id,
         RelatedQueue queue,
+        HttpResponse response,
         CancellationToken cancellation
-    ) => TypedResults.Ok(await queue.FindAsync(id, cancellation));
+    )
+    {
+        var related = await queue.FindAsync(id, cancellation);
+        if (related is null)
+            response.Headers[PageHeaderNames.NotIndexed] = "true";
+        return TypedResults.Ok(related ?? []);
+    }
 
     private static ProblemHttpResult Reject(Problem problem) =>
         TypedResults.Problem(problem.Detail, statusCode: problem.Status, title: "Invalid search parameter");

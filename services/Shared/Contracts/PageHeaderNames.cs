@@ -36,6 +36,15 @@ public static class PageHeaderNames
     /// </summary>
     public const string Supplement = "Page-Supplement";
 
+    /// <summary>Present if the page lacks a part that will soon be there. Caches keep it only for seconds.</summary>
+    public const string Incomplete = "Page-Incomplete";
+
+    /// <summary>The site's address in the page's links, in ASCII. A gateway with another does not cache it.</summary>
+    public const string Address = "Page-Address";
+
+    /// <summary>Present if Search lists no related articles because it does not have the article yet.</summary>
+    public const string NotIndexed = "Not-Indexed";
+
     /// <summary>Id of the sponsor on the page, whose views the gateway counts.</summary>
     public const string Sponsor = "Page-Sponsor";
 

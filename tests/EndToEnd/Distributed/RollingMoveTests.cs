@@ -10,7 +10,7 @@ public sealed class RollingMoveTests
     private const string Former = "http://former.localhost";
 
     [Fact]
-    public async Task Pages_with_the_former_address_leave_the_cache_with_their_process()
+    public async Task Pages_with_the_former_address_are_not_cached()
     {
         await using var site = new DistributedSite { HostedServices = ["ingestion", "storage", "search"] };
         await site.InitializeAsync();
@@ -23,14 +23,14 @@ public sealed class RollingMoveTests
 
         var outdated = site.AddInstance("rendering", "Site__Address", Former);
         await outdated.StartAsync();
-        await ExpectHomeAsync(site, "hit", Former, "Written meanwhile");
+        await ExpectHomeAsync(site, "pass", Former, "Written meanwhile");
 
-        await outdated.StopAsync();
-        await ExpectHomeAsync(site, "stale", Former);
+        await outdated.KillAsync();
+        Assert.DoesNotContain(Former, (await ReadHomeAsync(site)).Html);
     }
 
     private static Task ExpectHomeAsync(TestSite site, string cache, params string[] texts) =>
-        site.ExpectAsync($"a home page from the cache ({cache}) with {string.Join(" and ", texts)}", async () =>
+        site.ExpectAsync($"a home page ({cache}) with {string.Join(" and ", texts)}", async () =>
         {
             var home = await ReadHomeAsync(site);
             return home.Cache == cache && texts.All(home.Html.Contains);

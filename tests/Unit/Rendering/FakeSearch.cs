@@ -12,14 +12,18 @@ internal sealed class FakeSearch : HttpMessageHandler
 
     public string? LastRequest { get; set; }
 
+    /// <summary>Whether it has the article whose related ones are asked for.</summary>
+    public bool IsIndexed { get; set; } = true;
+
     protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
     {
         LastRequest = request.RequestUri!.PathAndQuery;
-        return Task.FromResult(
-            new HttpResponseMessage(Status)
-            {
-                Content = new StringContent(ResponseBody, Encoding.UTF8, "application/json"),
-            }
-        );
+        var response = new HttpResponseMessage(Status)
+        {
+            Content = new StringContent(ResponseBody, Encoding.UTF8, "application/json"),
+        };
+        if (!IsIndexed)
+            response.Headers.Add("Not-Indexed", "true");
+        return Task.FromResult(response);
     }
 }

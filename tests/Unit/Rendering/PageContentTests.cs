@@ -118,6 +118,39 @@ public sealed class PageContentTests : RenderingServiceTestBase
         }
     }
 
+    [Theory]
+    [InlineData(HttpStatusCode.OK, false)]
+    [InlineData(HttpStatusCode.ServiceUnavailable, true)]
+    public async Task A_page_is_incomplete_until_Search_knows_its_related_articles(
+        HttpStatusCode status,
+        bool isIndexed
+    )
+    {
+        Search.ResponseBody = "[]";
+        Search.Status = status;
+        Search.IsIndexed = isIndexed;
+        using var early = await Reader.GetAsync(First.Path);
+        Assert.Equal(HttpStatusCode.OK, early.StatusCode);
+        Assert.True(early.Headers.Contains("Page-Incomplete"));
+
+        Search.Status = HttpStatusCode.OK;
+        Search.IsIndexed = true;
+        using var whole = await Reader.GetAsync(First.Path);
+        Assert.False(whole.Headers.Contains("Page-Incomplete"));
+        // There are none, so the text is the same. Status 304 would leave the gateway with the incomplete page.
+        Assert.NotEqual(early.Headers.ETag, whole.Headers.ETag);
+    }
+
+    [Fact]
+    public async Task A_page_names_the_address_that_it_was_made_for()
+    {
+        foreach (var path in new[] { "/", First.Path, "/feed.xml", "/robots.txt" })
+        {
+            using var page = await Reader.GetAsync(path);
+            Assert.Equal(["https://site.example"], page.Headers.GetValues("Page-Address"));
+        }
+    }
+
     [Fact]
     public async Task A_correction_is_shown_without_asking_for_related_articles_again()
     {

@@ -28,6 +28,25 @@ public sealed class SearchServiceTests : IAsyncLifetime
     }
 
     [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch, Traits = ["level", "all"])]
+    public async Task An_article_that_is_not_indexed_differs_from_one_without_related_articles(Engine engine)
+    {
+        var (_, log) = await StartAsync(engine: engine);
+        var article = TestIndex.Article("a", "Alone") with { Id = "aaaaaaaaaaaaaaaa" };
+        Assert.Equal(("[]", true), await AskAsync());
+
+        await search!.PublishAsync(article);
+        await log.GetPublishedAsync<ArticleIndexed>(1);
+
+        Assert.Equal(("[]", false), await AskAsync());
+
+        async Task<(string, bool)> AskAsync()
+        {
+            using var response = await search!.Client.GetAsync("/api/search/related/" + article.Id);
+            return (await response.Content.ReadAsStringAsync(), response.Headers.Contains("Not-Indexed"));
+        }
+    }
+
+    [Theory(Timeout = 60_000), InlineData(Engine.Lucene), InlineData(Engine.OpenSearch, Traits = ["level", "all"])]
     public async Task Every_event_gets_a_receipt_once_its_article_is_searchable(Engine engine)
     {
         var (bus, log) = await StartAsync(engine: engine);

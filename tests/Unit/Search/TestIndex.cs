@@ -101,7 +101,7 @@ internal sealed class TestIndex : IDisposable
     public IReadOnlyList<string> FindRelated(string id)
     {
         using var view = SearchEngine.OpenView(default);
-        return view.FindRelatedAsync(id, 4, Now).GetAwaiter().GetResult();
+        return view.FindRelatedAsync(id, 4, Now).GetAwaiter().GetResult() ?? [];
     }
 
     /// <summary>Returns the ids that a query string finds, in order.</summary>

@@ -128,7 +128,7 @@ internal sealed class BenchIndex : IDisposable
         );
 
     public IReadOnlyList<string> FindRelated(string id, int count, DateTimeOffset now) =>
-        Read(view => view.FindRelatedAsync(id, count, now));
+        Read(view => view.FindRelatedAsync(id, count, now)) ?? [];
 
     public void Dispose() => close();
 

@@ -25,9 +25,16 @@ public sealed class SearchClient(IHttpClientFactory clients, TimeProvider time)
     public Task<Result<SearchResponse>> SearchAsync(string query, int page, CancellationToken cancellation) =>
         SendAsync<SearchResponse>(CreateGet($"/api/search?{query}&page={page}", ReaderTimeout), cancellation);
 
-    /// <summary>Ids of related articles, the most similar first.</summary>
+    /// <summary>Ids of related articles, the most similar first. Status 404: the article is not indexed yet.</summary>
     public Task<Result<string[]>> FindRelatedAsync(string id, CancellationToken cancellation) =>
-        SendAsync<string[]>(CreateGet($"/api/search/related/{id}", RelatedTimeout), cancellation);
+        SendAsync<string[]>(
+            CreateGet($"/api/search/related/{id}", RelatedTimeout),
+            async response =>
+                response.Headers.Contains(PageHeaderNames.NotIndexed)
+                    ? new Problem("The article is not indexed yet.", StatusCodes.Status404NotFound)
+                    : (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<string[]>(cancellation))!,
+            cancellation
+        );
 
     private static ServiceRequest CreateGet(string path, TimeSpan timeout) =>
         new(HttpMethod.Get, path) { ClientName = RetryingClient, Timeout = timeout };

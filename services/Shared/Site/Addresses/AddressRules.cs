@@ -73,6 +73,13 @@ public static class AddressRules
     /// <summary>Whether it is the address of a site that was never given one. No reader can have it.</summary>
     public static bool IsLocal(string address) => new Uri(address).Host == "localhost";
 
+    /// <summary>The scheme, host and port of an address in one spelling, which fits into a header.</summary>
+    public static string ToAscii(string address)
+    {
+        var url = new Uri(address);
+        return url.IsDefaultPort ? $"{url.Scheme}://{url.IdnHost}" : $"{url.Scheme}://{url.IdnHost}:{url.Port}";
+    }
+
     /// <summary>Whether a text is the URL of a site, without a path.</summary>
     internal static bool IsOrigin(string? text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", PathAndQuery: "/" };
