@@ -19,6 +19,9 @@ internal static class PictureKill
 {
     private static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(2);
 
+    // Well below the time for which Ingestion waits, so that it gets the explanation.
+    private static readonly TimeSpan PurgeLimit = TimeSpan.FromSeconds(5);
+
     /// <summary>The answer for a killed picture.</summary>
     public static ProblemHttpResult Gone { get; } =
         TypedResults.Problem("This picture has been taken down.", statusCode: StatusCodes.Status410Gone);
@@ -77,7 +80,12 @@ internal static class PictureKill
             () => media.RecordKillAsync(killed, cancellation),
             cancellation
         );
-        await PurgeAsync(id, bus, time, cancellation);
+        if (!await TryPurgeAsync(id, bus, time))
+            return TypedResults.Problem(
+                "The picture is killed, but the message broker does not respond, so caches and articles may still "
+                    + "have it.",
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            );
         var changed = new List<string>();
         foreach (var article in await articles.FindByMediumAsync(id, cancellation))
         {
@@ -108,5 +116,13 @@ internal static class PictureKill
             );
         }
         return TypedResults.Ok(new PictureKillReport(id, changed));
+    }
+
+    private static async Task<bool> TryPurgeAsync(string id, IBus bus, TimeProvider time)
+    {
+        using var limit = new CancellationTokenSource(PurgeLimit);
+        var purge = PurgeAsync(id, bus, time, limit.Token);
+        await purge.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return purge.IsCompletedSuccessfully;
     }
 }
