@@ -10,6 +10,7 @@ using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;
 using Broadsheet.Storage;
+using Broadsheet.Stores;
 using Broadsheet.Transcoder;
 using Broadsheet.Web;
 using MassTransit;
@@ -104,6 +105,11 @@ public static class SiteProcess
         ]);
 
         int[] innerPorts = [servicesPort.Number, renderingPort.Number];
+        builder.Services.AddSingleton(
+            new DatabaseRequests(context =>
+                innerPorts.Contains(context.Connection.LocalPort) || context.Request.Path == Health.ReadyPath
+            )
+        );
         builder.Services.AddSingleton(services =>
             ActivatorUtilities.CreateInstance<SiteAccessFile>(services, innerPorts)
         );

@@ -123,6 +123,17 @@ internal class PageCache(
         return true;
     }
 
+    /// <summary>The path of an article's newest cached page that is not withdrawn. It looks at every page.</summary>
+    public string? FindArticlePath(string id) =>
+        cutOff.IsExpired
+            ? null
+            : store
+                .All.Where(entry => entry.Page.ArticleId == id && GetValidity(entry) != PageValidity.Withdrawn)
+                // Variants, mirrors and the posts of a live blog have keys around the article's own.
+                .Where(entry => entry.Target.StartsWith('/') && entry.Target.EndsWith(id, StringComparison.Ordinal))
+                .MaxBy(entry => entry.Page.MainArticle?.Version)
+                ?.Target;
+
     /// <summary>Whether the entry is still the current and valid one at its address.</summary>
     public bool IsCurrent(CacheEntry entry) =>
         store.Find(entry.Target) == entry && GetValidity(entry) == PageValidity.Valid;

@@ -111,6 +111,7 @@ internal sealed class RenderedPage
         SponsorId = JoinHeader(PageHeaderNames.Sponsor) is { Length: > 0 } sponsor ? sponsor : null;
         IsIncomplete = response.Headers.Contains(PageHeaderNames.Incomplete);
         IsSupplement = response.Headers.Contains(PageHeaderNames.Supplement);
+        IsOutageProblem = GatewayResponses.IsOutageProblem(response);
         IsWebPage =
             Status == StatusCodes.Status200OK
             && response.Content.Headers.ContentType?.MediaType == "text/html"
@@ -181,6 +182,9 @@ internal sealed class RenderedPage
 
     /// <inheritdoc cref="PageHeaderNames.Supplement"/>
     public bool IsSupplement { get; }
+
+    /// <inheritdoc cref="GatewayResponses.IsOutageProblem"/>
+    public bool IsOutageProblem { get; }
 
     /// <summary>Id of the article whose text this page shows; null for all other pages.</summary>
     public string? ArticleId { get; }

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using Broadsheet.Site;
+using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Gateway.Responses;
 
@@ -28,6 +29,11 @@ internal static class GatewayResponses
             context.Response.Headers.RetryAfter = retryAfter;
         return TypedResults.Problem(detail, statusCode: status).ExecuteAsync(context);
     }
+
+    /// <summary>Whether a service has responded with the problem details of an outage behind it.</summary>
+    public static bool IsOutageProblem(HttpResponseMessage? response) =>
+        response?.StatusCode == HttpStatusCode.ServiceUnavailable
+        && response.Content.Headers.ContentType?.MediaType == MediaTypeNames.Application.ProblemJson;
 
     /// <summary>Writes the page for content that is not cached while Rendering is unreachable.</summary>
     public static Task WriteUnavailablePageAsync(HttpContext context, SiteOptions site)
@@ -120,7 +126,10 @@ internal static class GatewayResponses
         string? textKey
     )
     {
-        var edition = site.Editions.FirstOrDefault(one => context.Request.Path.StartsWithSegments("/" + one.Segment));
+        var request = context.Request;
+        var edition = request.Path.StartsWithSegments(AccountPaths.Root)
+            ? site.EditionFor(request.Query["language"].ToString())
+            : site.Editions.FirstOrDefault(one => request.Path.StartsWithSegments("/" + one.Segment));
         var texts = site.GetReaderTexts(edition?.Language ?? site.Language);
         var heading = WebUtility.HtmlEncode(texts[headingKey]);
         var explanation = textKey is null ? null : $"<p>{WebUtility.HtmlEncode(texts[textKey])}</p>";

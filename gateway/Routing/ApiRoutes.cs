@@ -56,6 +56,8 @@ internal static class ApiRoutes
                     || transforms.Route.RouteId == RenditionPath
                 )
                     transforms.AddResponseTransform(PageEndpoint.RedirectMissingPageAsync);
+                if (transforms.Route.ClusterId is ServiceOptions.AudienceName or ServiceOptions.NewsroomName)
+                    transforms.AddResponseTransform(ExplainOutageAsync);
             })
             .ConfigureHttpClient(
                 (_, client) =>
@@ -204,6 +206,19 @@ internal static class ApiRoutes
             outages.ReportFailure(service, error);
             await WriteUnavailableAsync(context);
         }
+    }
+
+    // The service responds, but lacks its database or another service. A person cannot read its problem details.
+    private static async ValueTask ExplainOutageAsync(ResponseTransformContext transform)
+    {
+        var request = transform.HttpContext.Request;
+        var isPerson =
+            NewsroomRequests.IsNavigation(request)
+            || (request.Path.StartsWithSegments(AccountPaths.Root) && request.Path != AccountPaths.StripeEvents);
+        if (!isPerson || !GatewayResponses.IsOutageProblem(transform.ProxyResponse))
+            return;
+        transform.SuppressResponseBody = true;
+        await WriteUnavailableAsync(transform.HttpContext);
     }
 
     private static Task WriteUnavailableAsync(HttpContext context)

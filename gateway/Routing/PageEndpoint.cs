@@ -31,6 +31,8 @@ internal sealed class PageEndpoint(
     // The server copies what is written, so a slow reader of a large body would hold a copy of all of it.
     private const int MaxWriteBytes = 64 * 1024;
 
+    private const string PermanentLinks = "/articles/";
+
     /// <summary>Handles every address outside the public API.</summary>
     public async Task HandleRequestAsync(HttpContext context)
     {
@@ -118,7 +120,12 @@ internal sealed class PageEndpoint(
             return;
         if (isMissing && result.Page is not { Status: StatusCodes.Status404NotFound })
             await GatewayResponses.WriteNotFoundPageAsync(context, site.Value);
-        else if (result.Page is null)
+        else if (result.Page is null or { Status: >= 500 } && FindCachedArticle(route.Target) is { } path)
+        {
+            context.Response.Headers.CacheControl = "no-store";
+            context.Response.Redirect(path);
+        }
+        else if (result.Page is null or { IsOutageProblem: true })
             await GatewayResponses.WriteUnavailablePageAsync(context, site.Value);
         else
             await SendPageAsync(context, result.Page, result);
@@ -143,6 +150,12 @@ internal sealed class PageEndpoint(
     /// <summary>Sends the stored redirect of a URL that its service does not know; false if there is none.</summary>
     public Task<bool> TryRedirectAsync(HttpContext context) =>
         FollowFormerUrlAsync(context, withPath: true, isReplacement: true);
+
+    // The redirect of a permanent link is never cached, but the page to which it leads may be.
+    private string? FindCachedArticle(string target) =>
+        target.StartsWith(PermanentLinks, StringComparison.Ordinal)
+            ? cache.FindArticlePath(target[PermanentLinks.Length..])
+            : null;
 
     private static bool HasNoPage(CacheResult result) => result.Page is { Status: 301 or 302 or 404 or 410 };
 

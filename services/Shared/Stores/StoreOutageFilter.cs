@@ -8,7 +8,9 @@ namespace Broadsheet.Stores;
 /// Ends requests that wait for a database that is away, and answers them with 503. The driver alone would let them wait
 /// for ten seconds or more. Requests that do not need the database are answered as usual.
 /// </summary>
-internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter, IProblemDetailsWriter
+internal sealed class StoreOutageFilter(MongoMonitor monitor, DatabaseRequests? requests = null)
+    : IStartupFilter,
+        IProblemDetailsWriter
 {
     // Far more than any request takes that does not need the database.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
@@ -17,7 +19,10 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor) : IStartupFilter, 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
         app =>
         {
-            app.Use(HandleRequestAsync);
+            app.Use(
+                (HttpContext context, RequestDelegate rest) =>
+                    requests?.Includes(context) == false ? rest(context) : HandleRequestAsync(context, rest)
+            );
             next(app);
         };
 
