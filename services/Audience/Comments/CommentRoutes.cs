@@ -1,5 +1,4 @@
 using Broadsheet.Audience.Account;
-using Broadsheet.Audience.Api;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;

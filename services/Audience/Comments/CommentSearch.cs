@@ -1,6 +1,5 @@
 using System.Globalization;
 using Broadsheet.Audience.Members;
-using Broadsheet.Contracts;
 using Broadsheet.Site.Comments;
 using Broadsheet.Stores.Documents;
 

@@ -1,5 +1,4 @@
 using Broadsheet.Clients.Comments;
-using Broadsheet.Contracts;
 using Broadsheet.Site.Comments;
 using Broadsheet.Stores.Documents;
 

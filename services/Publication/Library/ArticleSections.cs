@@ -1,5 +1,4 @@
 using Broadsheet.Clients.Storage;
-using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
 

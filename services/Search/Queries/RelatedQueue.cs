@@ -13,7 +13,7 @@ internal sealed class RelatedQueue(ISearchEngine engine, TimeProvider time)
 
     private readonly FairSemaphore places = new(engine.MaxOptionalQueries);
 
-    /// <summary>Ids of the articles that are related to one, the most related first; null if it is not indexed.</summary>
+    /// <summary>Ids of an article's related articles, the most related first; null if it is not indexed.</summary>
     public async Task<IReadOnlyList<string>?> FindAsync(string id, CancellationToken cancellation)
     {
         using var place = await places.WaitUntilIdleAsync(cancellation);

@@ -1,5 +1,4 @@
 using System.Net;
-using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

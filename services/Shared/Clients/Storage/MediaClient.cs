@@ -43,13 +43,6 @@ public sealed class MediaClient(IHttpClientFactory clients, TimeProvider time)
             cancellation
         );
 
-    /// <summary>Whether a request failed because Storage cannot be reached.</summary>
-    public static bool IsUnavailable(Exception exception, CancellationToken cancellation) =>
-        exception
-            is HttpRequestException { StatusCode: not HttpStatusCode.InsufficientStorage }
-                or TaskCanceledException
-        && !cancellation.IsCancellationRequested;
-
     /// <summary>
     /// Waits until Storage has the renditions of a lead picture, or until the token is cancelled. A failure is no
     /// error, because a missing rendition is created for its first reader.
