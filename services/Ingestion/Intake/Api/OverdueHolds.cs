@@ -1,10 +1,10 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Ingestion.Intake.Api;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Ingestion.Intake.Review;
+namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>
 /// Finishes the <see cref="EmbargoHold"/> of updates that went to review while Storage did not answer. Storage ends no

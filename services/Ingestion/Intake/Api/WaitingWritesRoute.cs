@@ -1,9 +1,10 @@
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Broadsheet.Ingestion.Intake.Acceptances;
+namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>Tells Storage which writes of some articles are on their way, before it makes a text public.</summary>
 internal static class WaitingWritesRoute
