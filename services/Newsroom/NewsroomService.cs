@@ -64,6 +64,8 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddScoped(services => services.GetRequiredService<IHttpContextAccessor>().HttpContext!);
         builder.Services.AddScoped(services => services.GetRequiredService<HttpContext>().Features.Get<Actor>()!);
         builder.Services.AddScoped<UiText>().AddScoped<KeyVerifier>().AddSingleton<FormerSection>();
+        // Before the writer of JSON, which takes every problem.
+        builder.Services.Insert(0, ServiceDescriptor.Singleton<IProblemDetailsWriter, RetryPageWriter>());
         builder.AddIngestionClient();
         builder.AddRenderingClient();
         builder.AddSearchClient();

@@ -7,7 +7,7 @@ namespace Broadsheet.Newsroom.Articles;
 /// <summary>Tells a section that the site has from a typo.</summary>
 internal sealed class KnownSections(IngestionClient api, IOptions<SiteOptions> site)
 {
-    /// <summary>Whether the site has no section with these names. False if that cannot be told now.</summary>
+    /// <summary>Whether the site has no section with these names.</summary>
     public async Task<bool> IsNewAsync(IEnumerable<string> names)
     {
         var path = SectionLimit.ToPath(

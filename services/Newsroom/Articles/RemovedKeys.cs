@@ -5,8 +5,8 @@ namespace Broadsheet.Newsroom.Articles;
 /// <summary>Asks Ingestion, which stores the API keys, whether the maker of a link was a key that is gone.</summary>
 internal sealed class RemovedKeys(IngestionClientFactory clients)
 {
-    /// <summary>False for a person. Null while Ingestion does not answer, when the link must not be used.</summary>
-    public async Task<bool?> ContainsAsync(string? actorId)
+    /// <summary>False for a person.</summary>
+    public async Task<bool> ContainsAsync(string? actorId)
     {
         if (actorId?.StartsWith(Actor.KeyPrefix, StringComparison.Ordinal) != true)
             return false;

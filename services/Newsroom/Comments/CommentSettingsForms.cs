@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -59,7 +60,7 @@ internal sealed class CommentSettingsForms(
             new
             {
                 Settings = settings,
-                Sections = (await site.Terms(TermKind.Section).ListAsync(MaxSections)).Value?.Items ?? [],
+                Sections = (await site.Terms(TermKind.Section).ListAsync(MaxSections).RequireAsync()).Items,
                 IsSaved = problem is null && context.Request.Query.ContainsKey("saved"),
             },
             problem

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
@@ -29,8 +30,7 @@ internal sealed class DeskNotifier(
         if (CommentSettings.Record.Read(records) is { Enabled: false, Contact: false })
             return;
         var now = time.Now();
-        var listed = await audience.ListWaitingAsync(stopping);
-        var waiting = listed.Value ?? throw new HttpRequestException(listed.Problem!.Detail);
+        var waiting = await audience.ListWaitingAsync(stopping).RequireAsync();
         var recent = waiting.FindAll(item => item.Time > now - MaxAge);
         if (recent is [])
             return;

@@ -127,14 +127,16 @@ internal static class ModerationRoutes
     {
         var clients = context.RequestServices.GetRequiredService<IngestionClientFactory>();
         var api = new ModerationClient(clients.Create(scope: KeyScope.Comments).Within(NewsroomMap.CountTimeout));
-        var list = await api.ListMessagesAsync(handled: false, after: null);
-        return new(list.Value?.Items.Count ?? 0, list.Value?.Next is not null);
+        var list = await api.ListMessagesAsync(handled: false, after: null).RequireAsync();
+        return new(list.Items.Count, list.Next is not null);
     }
 
     private static async Task<WaitingCount> CountQueuedAsync(HttpContext context)
     {
         var audience = context.RequestServices.GetRequiredService<CommentsClient>();
-        var size = await audience.CountQueuedAsync(context.Features.Get<Actor>()!.Sections, context.RequestAborted);
-        return new(size.Value?.Count ?? 0);
+        var size = await audience
+            .CountQueuedAsync(context.Features.Get<Actor>()!.Sections, context.RequestAborted)
+            .RequireAsync();
+        return new(size.Count);
     }
 }

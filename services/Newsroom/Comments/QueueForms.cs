@@ -33,9 +33,9 @@ internal sealed class QueueForms(
     {
         var query = Query;
         var list = await api.ListAsync(query);
-        if (!list.Ok && unsent is null)
+        if (!list.Ok)
             return PageResults.Error(problem ?? list.Problem);
-        var view = new QueueView(query, list.Value ?? new([], null))
+        var view = new QueueView(query, list.Value)
         {
             Thread = query.Article is null ? null : (await api.FindThreadAsync(query.Article)).Value,
             Author = query.Author is null ? null : (await api.FindAuthorAsync(query.Author)).Value,

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Search;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
@@ -29,7 +30,7 @@ internal sealed class ArchiveSearch(SearchClient search, IngestionClient api, Ac
             return null;
         for (var page = first; ; page++)
         {
-            var response = (await search.FindExactAsync(query.Words!, page, cancellation)).Value;
+            var response = await search.FindExactAsync(query.Words!, page, cancellation).OrNullIfUnavailableAsync();
             if (page == 1 && response is null or { Hits.Count: 0 })
                 return null;
             if (response is null)
@@ -38,21 +39,19 @@ internal sealed class ArchiveSearch(SearchClient search, IngestionClient api, Ac
                 .Hits.Where(hit => actor.Reaches(SectionLimit.ToPath(hit.Section)))
                 .Select(hit => hit.Id)
                 .ToList();
-            var found = await ListAsync(ids, query);
+            var found = await ListAsync(ids, query).CatchOutageAsync();
             // The API's own list then names the wrong filter.
             if (found.Problem?.Status == StatusCodes.Status400BadRequest)
                 return null;
-            var listed = found.Value?.Articles.ToDictionary(article => article.Id) ?? [];
+            if (!found.Ok)
+                return new(query, [], null) { Notice = text["desk.articlesDown"] };
+            var listed = found.Value.Articles.ToDictionary(article => article.Id);
             var rows = ids.Where(listed.ContainsKey).Select(id => DeskRow.FromArticle(listed[id])).ToList();
-            var isDown = !found.Ok;
             var next = page < response.Pages ? PagePrefix + (page + 1) : null;
-            if (rows.Count > 0 || isDown || next is null || page - first + 1 == MaxPagesRead)
+            if (rows.Count > 0 || next is null || page - first + 1 == MaxPagesRead)
                 return new(query, rows, next)
                 {
-                    Notice =
-                        isDown ? text["desk.articlesDown"]
-                        : rows.Count > 0 && response.WithAllWords is not null ? text["desk.someWords"]
-                        : null,
+                    Notice = rows.Count > 0 && response.WithAllWords is not null ? text["desk.someWords"] : null,
                 };
         }
     }

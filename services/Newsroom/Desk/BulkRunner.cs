@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Drafts.Publishing;
@@ -39,15 +40,31 @@ internal sealed class BulkRunner(
                 outcomes.Add(new(null, false, text["bulk.outOfTime"]));
                 continue;
             }
-            var found = await FindAsync(key, order, cancellation);
-            outcomes.Add(
-                found.Value is not { } target ? new(null, false, found.Problem!.Detail)
-                : order.Action.FindObstacle(target.Row, actor) is { } obstacle ? new(target.Row, false, text[obstacle])
-                : isTrial ? new(target.Row, true)
-                : await target.Apply()
-            );
+            outcomes.Add(await RunRowAsync(key, order, isTrial, cancellation));
         }
         return outcomes;
+    }
+
+    private async Task<BulkOutcome> RunRowAsync(
+        string key,
+        BulkOrder order,
+        bool isTrial,
+        CancellationToken cancellation
+    )
+    {
+        var found = await FindAsync(key, order, cancellation).CatchOutageAsync();
+        if (found.Value is not { } target)
+            return new(null, false, found.Problem!.Detail);
+        if (order.Action.FindObstacle(target.Row, actor) is { } obstacle)
+            return new(target.Row, false, text[obstacle]);
+        try
+        {
+            return isTrial ? new(target.Row, true) : await target.Apply();
+        }
+        catch (OutageException outage)
+        {
+            return new(target.Row, false, text.Translate(outage.Problem).Detail);
+        }
     }
 
     private async Task<Result<Target>> FindAsync(string key, BulkOrder order, CancellationToken cancellation) =>

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
@@ -79,7 +80,7 @@ internal sealed class DeskLists(
             return Fail(query, page.Problem);
         // Only the article knows whether it is still on the site.
         var sent = page.Value.Drafts.Where(draft => draft.State == DraftState.Published).ToList();
-        var found = await stored.FindAllAsync(sent.Select(draft => draft.ArticleId!));
+        var found = await stored.FindAllAsync(sent.Select(draft => draft.ArticleId!)).CatchOutageAsync();
         var rows = page.Value.Drafts.Select(draft =>
             draft.State == DraftState.Published && found.Value?.GetValueOrDefault(draft.ArticleId!) is { } article
                 ? DeskRow.FromArticle(article)
@@ -95,20 +96,22 @@ internal sealed class DeskLists(
             && await search.FindAsync(query, cancellation) is { } hits
         )
             return hits;
-        var page = await api.Articles.ListAsync(
-            new(limit, query.ArticleState, query.After)
-            {
-                IsOldestFirst = query.Sort == DeskOrder.Changed,
-                HasOriginalChange = query.View == DeskQuery.Outdated,
-                PublishedSince = DeskQuery.Format(query.From),
-                PublishedBefore = query.Before,
-                Text = query.Words,
-                Section = query.Section,
-                Author = query.Author,
-                Kind = query.Kind,
-                Language = query.Language,
-            }
-        );
+        var page = await api
+            .Articles.ListAsync(
+                new(limit, query.ArticleState, query.After)
+                {
+                    IsOldestFirst = query.Sort == DeskOrder.Changed,
+                    HasOriginalChange = query.View == DeskQuery.Outdated,
+                    PublishedSince = DeskQuery.Format(query.From),
+                    PublishedBefore = query.Before,
+                    Text = query.Words,
+                    Section = query.Section,
+                    Author = query.Author,
+                    Kind = query.Kind,
+                    Language = query.Language,
+                }
+            )
+            .CatchOutageAsync();
         return page.Ok
             ? new(query, [.. page.Value.Articles.Select(DeskRow.FromArticle)], page.Value.Next)
             : Fail(query, page.Problem);

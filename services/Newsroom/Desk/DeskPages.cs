@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
@@ -42,7 +43,7 @@ internal sealed class DeskPages(
             && fault is null
             && order.Action.Name == "section"
             && !form.ContainsKey("newSection")
-            && await sections.IsNewAsync(order.Section!.Split('/'));
+            && await IsNewSectionAsync(order);
         if (isNewSection)
             fault = new(text["publish.newSection", order.Section], StatusCodes.Status409Conflict);
         if (fault is null && (isConfirmed || !order.Action.AsksFirst))
@@ -59,6 +60,19 @@ internal sealed class DeskPages(
             },
             fault?.Status ?? StatusCodes.Status200OK
         );
+    }
+
+    private async Task<bool> IsNewSectionAsync(BulkOrder order)
+    {
+        try
+        {
+            return await sections.IsNewAsync(order.Section!.Split('/'));
+        }
+        // A draft creates no section, and publishing it asks again.
+        catch (OutageException) when (order.Keys.All(key => key.StartsWith("draft:", StringComparison.Ordinal)))
+        {
+            return false;
+        }
     }
 
     private Problem? CheckQuery() =>

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.StaticPages;
@@ -18,7 +19,7 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
         var query = new DeskQuery(DeskQuery.All) { Words = words };
         if (
             ArticleAddress.FindId(words) is { } id
-            && (await api.Articles.FindAsync(id)).Value is { State: { } state } found
+            && await api.Articles.FindAsync(id).OrNullIfUnavailableAsync() is { State: { } state } found
         )
             return TypedResults.Ok(
                 new
@@ -60,12 +61,16 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
     }
 
     // Search knows whole words only, and "come" must find "comet" while it is being typed.
-    private async Task<IEnumerable<DeskRow>> FindNewestAsync(string words) =>
-        (await api.Articles.ListAsync(new(NewestArticles)))
-            .Value?.Articles.Where(article => article.Headline.Contains(words, StringComparison.OrdinalIgnoreCase))
+    private async Task<IEnumerable<DeskRow>> FindNewestAsync(string words)
+    {
+        // The lists of the same response have the notice of an outage.
+        if (await api.Articles.ListAsync(new(NewestArticles)).OrNullIfUnavailableAsync() is not { } newest)
+            return [];
+        return newest
+            .Articles.Where(article => article.Headline.Contains(words, StringComparison.OrdinalIgnoreCase))
             .Take(RowsPerView)
-            .Select(DeskRow.FromArticle)
-        ?? [];
+            .Select(DeskRow.FromArticle);
+    }
 
     private IEnumerable<PaletteEntry> ListCommands()
     {
@@ -108,9 +113,10 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
     {
         if (!actor.May(Permissions.Publish))
             return [];
-        var pages = (await api.Pages.ListAsync()).Value?.Pages ?? [];
-        return pages
-            .Where(page => $"{page.Title} /{page.Path}".Contains(words, StringComparison.OrdinalIgnoreCase))
+        if (await api.Pages.ListAsync().OrNullIfUnavailableAsync() is not { } list)
+            return [];
+        return list
+            .Pages.Where(page => $"{page.Title} /{page.Path}".Contains(words, StringComparison.OrdinalIgnoreCase))
             .OrderBy(page => page.Title.Length)
             .Take(RowsPerView)
             .Select(page => new PaletteEntry(

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -30,7 +31,7 @@ internal sealed class DraftOpener(
         bool isQuickFix = false
     )
     {
-        var read = await ReadAsync(articleId);
+        var read = await api.Articles.FindWithContentAsync(articleId);
         if (!read.Ok)
             return read.Problem;
         var details = read.Value;
@@ -72,8 +73,8 @@ internal sealed class DraftOpener(
         if (draft.State != DraftState.Published)
             return draft;
         if (draft.IsPage)
-            return await pages.RefreshAsync(draft, (await pages.FindPageAsync(draft)).Page, cancellation);
-        return (await ReadAsync(draft.ArticleId!)).Value is { } details
+            return await pages.RefreshAsync(draft, cancellation);
+        return await api.Articles.FindWithContentAsync(draft.ArticleId!).OrNullIfUnavailableAsync() is { } details
             ? await RefreshAsync(draft, details, cancellation)
             : draft;
     }
@@ -89,7 +90,7 @@ internal sealed class DraftOpener(
         CancellationToken cancellation
     )
     {
-        var read = await ReadAsync(articleId);
+        var read = await api.Articles.FindWithContentAsync(articleId);
         if (!read.Ok)
             return read.Problem;
         var other = await ReadOtherAsync(read.Value, proposalId, reviewTag, version);
@@ -156,11 +157,6 @@ internal sealed class DraftOpener(
         return loaded;
     }
 
-    private async Task<Result<ArticleDetails>> ReadAsync(string articleId) =>
-        (await api.Articles.FindAsync(articleId)).Then<ArticleDetails>(details =>
-            details.Article is null ? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable) : details
-        );
-
     private async Task<Result<JsonObject>> ReadOtherAsync(
         ArticleDetails details,
         string? proposalId,
@@ -204,8 +200,8 @@ internal sealed class DraftOpener(
             return draft;
         if (origin.PlanId is { } planId)
         {
-            var plans = await api.Articles.ListPlansAsync(details.Id);
-            if (plans.Value?.Any(plan => plan.Id == planId) != false)
+            var plans = await api.Articles.ListPlansAsync(details.Id).OrNullIfUnavailableAsync();
+            if (plans is null || plans.Any(plan => plan.Id == planId))
                 return draft;
         }
         // Without hashes, the article was not stored yet when the draft was published.

@@ -21,9 +21,9 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
             );
         if (draft.ArticleId is not { } id)
             return new ScheduleState(null, 0, null);
-        var read = await api.Articles.FindAsync(id);
-        if (read.Value is not { State: not null } article)
-            return read.Problem ?? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
+        var read = await api.Articles.FindWithContentAsync(id);
+        if (read.Value is not { } article)
+            return read.Problem!;
         var stored = article.State is ArticleStates.Published or ArticleStates.Embargoed ? article.ReadArticle() : null;
         var state = new ScheduleState(article.State, article.Version, null, EndTime: stored?.UnpublishAt);
         if (article.State == ArticleStates.Embargoed)
@@ -80,6 +80,8 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
     /// <summary>Applies the choice of somebody who bins or returns a draft. A person must make one.</summary>
     public async Task<Problem?> ApplyChoiceAsync(Draft draft, bool? stopsSchedule)
     {
+        if (draft.IsPage)
+            return null;
         if (stopsSchedule is true)
             return await StopAsync(draft);
         // Programs that were written before this choice existed keep the schedule.
@@ -87,8 +89,7 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
             return null;
         var found = await FindAsync(draft);
         return found.Value?.Time is { } time
-                ? new(text["draft.error.scheduled", text.FormatTime(time)], StatusCodes.Status409Conflict)
-            : found.Problem is { Status: >= StatusCodes.Status500InternalServerError } outage ? outage
+            ? new(text["draft.error.scheduled", text.FormatTime(time)], StatusCodes.Status409Conflict)
             : null;
     }
 

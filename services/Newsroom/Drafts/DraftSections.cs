@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
@@ -40,11 +41,13 @@ internal sealed class DraftSections(
             .Where(id => !paths.ContainsKey(id));
         foreach (var batch in ids.ToList().Chunk(ArticleFilter.MaxIds))
         {
-            var page = await CreateClient().Articles.ListAsync(new(batch.Length) { Ids = string.Join(',', batch) });
-            foreach (var article in page.Value?.Articles ?? [])
+            var page = await CreateClient()
+                .Articles.ListAsync(new(batch.Length) { Ids = string.Join(',', batch) })
+                .OrNullIfUnavailableAsync();
+            foreach (var article in page?.Articles ?? [])
                 paths.TryAdd(article.Id, Task.FromResult<string?>(SectionLimit.ToPath(article.Section)));
             // Each single request would wait for its own time-out.
-            foreach (var id in page.Ok ? [] : batch)
+            foreach (var id in page is null ? batch : [])
                 paths.TryAdd(id, Task.FromResult<string?>(null));
         }
     }
@@ -75,7 +78,7 @@ internal sealed class DraftSections(
     }
 
     private async Task<string?> FindPathAsync(string id) =>
-        (await CreateClient().Articles.FindAsync(id)).Value?.ReadSectionPath();
+        (await CreateClient().Articles.FindAsync(id).OrNullIfUnavailableAsync())?.ReadSectionPath();
 
     private IngestionClient CreateClient() => clients.Create(Actor.SiteReader).Within(Timeout);
 }

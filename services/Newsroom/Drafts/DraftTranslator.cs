@@ -27,9 +27,9 @@ internal sealed class DraftTranslator(
     /// <summary>The draft of the translation into an edition's language. A new one has the original's text.</summary>
     public async Task<Result<Draft>> TranslateAsync(string articleId, string language, CancellationToken cancellation)
     {
-        var read = await api.Articles.FindAsync(articleId);
+        var read = await api.Articles.FindWithContentAsync(articleId);
         if (read.Value is not { Article: { } article } original)
-            return read.Problem ?? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
+            return read.Problem!;
         if (original.State is not (ArticleStates.Published or ArticleStates.Embargoed))
             return new Problem(text["translate.error.state"], StatusCodes.Status409Conflict);
         if (!Translations.ListLanguages(site.Value, DraftArticle.GetText(article["language"])).Contains(language))

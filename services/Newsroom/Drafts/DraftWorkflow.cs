@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 
@@ -13,6 +14,7 @@ internal sealed class DraftWorkflow(
     DraftStore store,
     DraftSchedule schedule,
     IngestionClient api,
+    IngestionClientFactory clients,
     Actor actor,
     AuditLog audit,
     UiText text,
@@ -181,7 +183,10 @@ internal sealed class DraftWorkflow(
         if (draft.Value.ArticleId is not { } articleId)
             return new ShareOrigin(actor.Id, time.Now(), 0, null)
             {
-                WasSourceKilled = await ShareOrigin.IsSourceKilledAsync(draft.Value, api.Articles) == true,
+                WasSourceKilled = await ShareOrigin.IsSourceKilledAsync(
+                    draft.Value,
+                    clients.Create(Actor.SiteReader).Articles
+                ),
             };
         return (await api.Articles.FindAsync(articleId)).Then<ShareOrigin>(article => new ShareOrigin(
             actor.Id,

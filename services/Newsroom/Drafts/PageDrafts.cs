@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -76,6 +77,13 @@ internal sealed class PageDrafts(
     {
         var read = draft.PageId is null ? default : await api.Pages.FindAsync(draft.PageId);
         return (read.Value, read.Problem?.Status == StatusCodes.Status404NotFound ? null : read.Problem);
+    }
+
+    /// <summary>Brings a draft without pending edits up to date. It stays as it is if the API is down.</summary>
+    public async Task<Result<Draft>> RefreshAsync(Draft draft, CancellationToken cancellation)
+    {
+        var page = draft.PageId is null ? null : await api.Pages.FindAsync(draft.PageId).OrNullIfUnavailableAsync();
+        return await RefreshAsync(draft, page, cancellation);
     }
 
     /// <summary>Takes this state of the page into a draft without pending edits.</summary>

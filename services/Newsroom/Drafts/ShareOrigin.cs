@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Newsroom.Drafts;
 
@@ -13,17 +14,13 @@ public sealed record ShareOrigin(string ActorId, DateTimeOffset Time, int Versio
     /// <summary>Whether the draft's source was killed before. A duplicate may be another story by now.</summary>
     public bool WasSourceKilled { get; init; }
 
-    /// <summary>Whether the article that a draft began with is killed or erased; null if that is unknown.</summary>
-    internal static async Task<bool?> IsSourceKilledAsync(Draft draft, ArticlesClient articles)
+    /// <summary>Whether the article that a draft began with is killed or erased.</summary>
+    internal static async Task<bool> IsSourceKilledAsync(Draft draft, ArticlesClient articles)
     {
         if (draft.GetSourceId() is not { } id)
             return false;
-        return await articles.FindAsync(id) switch
-        {
-            { Problem.Status: StatusCodes.Status404NotFound } => true,
-            { Value: { State: { } state } source } => state == ArticleStates.Killed || source.IsWithdrawnBySource,
-            _ => null,
-        };
+        var source = await articles.FindWithContentAsync(id).OrNullIfMissingAsync();
+        return source is null or { State: ArticleStates.Killed } or { IsWithdrawnBySource: true };
     }
 
     /// <summary>

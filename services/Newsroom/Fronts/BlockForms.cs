@@ -49,9 +49,7 @@ internal sealed class BlockForms(
         var words = fields.GetText("q");
         var found = await overviews.FindAsync(id);
         if (found.Value is not { } front)
-            return found.Problem!.Status >= StatusCodes.Status500InternalServerError
-                ? Render(FrontOverview.CreateUnread(id, 0).Front, block, key, words, found.Problem)
-                : PageResults.Error(found.Problem);
+            return PageResults.Error(found.Problem!);
         if (!fields.ContainsKey("save"))
             return Render(front, block, key, words);
 

@@ -22,20 +22,4 @@ public sealed record FrontOverview(FrontReport Front, string Title, IReadOnlyLis
 
     public FrontRow? FindRow(string? articleId) =>
         articleId is null ? null : Rows.FirstOrDefault(row => row.ArticleId == articleId);
-
-    // During an outage the form comes back with what was typed, and with the version that its editor has seen.
-    internal static FrontOverview CreateUnread(string id, int version) =>
-        new(
-            new()
-            {
-                Id = id,
-                Path = FrontId.GetPath(id),
-                Version = version,
-                Draft = [],
-                Planned = [],
-                History = [],
-            },
-            "/" + FrontId.GetAddress(id),
-            []
-        );
 }

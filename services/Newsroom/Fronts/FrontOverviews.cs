@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Desk;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
@@ -59,9 +60,14 @@ internal sealed class FrontOverviews(
     {
         var places = front.Places ?? [];
         var shown = places.Where(place => place.Slot is not null).ToDictionary(place => place.Slot!.Value);
-        var hidden = await stored.FindAllAsync(
-            front.Draft.Where((_, index) => !shown.ContainsKey(index)).Select(slot => slot.ArticleId).OfType<string>()
-        );
+        var hidden = await stored
+            .FindAllAsync(
+                front
+                    .Draft.Where((_, index) => !shown.ContainsKey(index))
+                    .Select(slot => slot.ArticleId)
+                    .OfType<string>()
+            )
+            .OrNullIfUnavailableAsync();
         var (rows, count) = (new List<FrontRow>(), 0);
         rows.AddRange(places.Where(place => place.Origin == FrontPlace.ArticlePin).Select(place => Show(place, -1)));
         foreach (var (index, slot) in front.Draft.Index())
@@ -71,7 +77,7 @@ internal sealed class FrontOverviews(
                     {
                         Slot = slot.ArticleId is null ? null : slot,
                     }
-                : slot.ArticleId is { } id ? Hide(slot, index, hidden.Value?.GetValueOrDefault(id))
+                : slot.ArticleId is { } id ? Hide(slot, index, hidden?.GetValueOrDefault(id))
                 : new(FrontPlace.Automatic, index, null, text["fronts.unfilled"])
             );
         var below = places.Where(place => place is { Slot: null, Origin: FrontPlace.Automatic });
@@ -115,11 +121,12 @@ internal sealed class FrontOverviews(
         var published = hits is { Rows.Count: > 0 }
             ? hits.Rows.Select(row => row.Article!)
             : await ListAsync(ArticleStates.Published, MostPublished);
-        return published is null
-            ? null
-            : [.. published, .. await ListAsync(ArticleStates.Embargoed, MostEmbargoed) ?? []];
+        var embargoed = published is null ? null : await ListAsync(ArticleStates.Embargoed, MostEmbargoed);
+        return embargoed is null ? null : [.. published!, .. embargoed];
 
         async Task<IEnumerable<ListedArticle>?> ListAsync(string state, int limit) =>
-            (await api.Articles.ListAsync(filter with { State = state, Limit = limit })).Value?.Articles;
+            (
+                await api.Articles.ListAsync(filter with { State = state, Limit = limit }).OrNullIfUnavailableAsync()
+            )?.Articles;
     }
 }

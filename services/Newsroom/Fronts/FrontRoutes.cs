@@ -23,9 +23,11 @@ internal static class FrontRoutes
         fronts.MapGet("/{id}/blocks", (string id, string? source, string? key, BlockForms forms) =>
             forms.ShowAsync(id, source, key)
         );
-        fronts.MapPost("/{id}/blocks", (string id, IFormCollection fields, BlockForms forms) =>
-            forms.SubmitAsync(id, fields)
-        );
+        fronts
+            .MapPost("/{id}/blocks", (string id, IFormCollection fields, BlockForms forms) =>
+                forms.SubmitAsync(id, fields)
+            )
+            .WithPlainField("key");
         fronts.MapGet("/{id}/preview", PreviewAsync);
     }
 
@@ -88,19 +90,19 @@ internal static class FrontRoutes
         }
         var isEdit = form.Action == "edit";
         var front = await overviews.ReadAsync(id, isEdit ? null : form.Words);
-        if (isEdit && (front.Ok || front.Problem.Status >= StatusCodes.Status500InternalServerError))
+        if (!front.Ok)
+            return PageResults.Error(front.Problem);
+        if (isEdit)
             return Reject<FrontSlotPage>(
                 problem,
                 new
                 {
-                    Overview = front.Value ?? FrontOverview.CreateUnread(id, form.Version),
+                    Overview = front.Value,
                     ArticleId = form.Article,
                     Rejected = form,
                 }
             );
-        return front.Ok
-            ? Reject<FrontPage>(problem, new { Overview = front.Value, Rejected = form })
-            : PageResults.Error(front.Problem);
+        return Reject<FrontPage>(problem, new { Overview = front.Value, Rejected = form });
     }
 
     // These pages take the whole problem, because they show more for a conflict.

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 
@@ -45,8 +46,8 @@ internal sealed class HistoryPages(
                     {
                         Current = current,
                         Previous = previous,
-                        Next = (await api.Articles.ListVersionsAsync(articleId, later, 1))
-                            .Value?.FirstOrDefault()
+                        Next = (await api.Articles.ListVersionsAsync(articleId, later, 1).RequireAsync())
+                            .FirstOrDefault()
                             ?.Version,
                         Difference = (await difference).Value,
                         Versions = versions.Select(version => version.Value!).ToArray(),
@@ -103,13 +104,13 @@ internal sealed class HistoryPages(
         Problem problem
     )
     {
+        if (current is null)
+            return PageResults.Error(problem);
         var rejection = new Feedback("bad", problem.Detail) { Action = name, Form = form };
         var page =
-            problem.Status >= 500 ? PageResults.Render<RetryPage>(new { Feedback = rejection }, problem.Status)
-            : current is null ? PageResults.Error(problem)
-            : name == "kill" && current.State != ArticleStates.Killed
+            name == "kill" && current.State != ArticleStates.Killed
                 ? PageResults.Render<KillPage>(new { Current = current, Feedback = rejection }, problem.Status)
-            : await RenderArticleAsync(current, rejection, problem.Status);
+                : await RenderArticleAsync(current, rejection, problem.Status);
         return new RejectedForm(problem, _ => page);
     }
 
@@ -146,7 +147,7 @@ internal sealed class HistoryPages(
     private async Task<int> FindPreviousAsync(string id, int version)
     {
         var before = Math.Max(1, version - 1);
-        return (await ListUpToAsync(id, before, 1)).Value?.LastOrDefault()?.Version ?? before;
+        return (await ListUpToAsync(id, before, 1).RequireAsync()).LastOrDefault()?.Version ?? before;
     }
 
     private async Task<Result<ListedVersion[]>> ListUpToAsync(string id, int last, int count)

@@ -20,9 +20,6 @@ internal sealed class StoredArticles(IngestionClient api, Actor actor, AuditLog 
         // An item that only the review queue has is not stored.
         if (details.Version == 0)
             return NotFound;
-        // Ingestion responds without a state while Storage is down.
-        if (details.State is null)
-            return new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
         var current = await api.Articles.FindVersionAsync(details.PartOf ?? id, details.Version);
         return current.Ok ? new ArticleOverview(details, current.Value.Article) : Translate(current.Problem);
     }

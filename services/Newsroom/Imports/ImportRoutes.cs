@@ -52,7 +52,7 @@ internal static class ImportRoutes
                         audit
                     )
         );
-        pages.MapPut("/imports/{id}/media/{file}", PutFileAsync).RequireSpareDisk().WithMetadata(anySize);
+        pages.MapPut("/imports/{id}/media/{file}", PutFileAsync).ForScripts().RequireSpareDisk().WithMetadata(anySize);
         pages.MapGet("/api/imports/{id}", async (string id, IngestionClient api) =>
             (await api.Imports.FindAsync(id)).ToResult()
         );

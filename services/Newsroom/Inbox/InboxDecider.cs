@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts;
@@ -92,8 +93,8 @@ internal sealed class InboxDecider(
             );
         for (var start = time.GetTimestamp(); time.GetElapsedTime(start) < ReceiptTimeout; )
         {
-            var details = await api.Articles.FindAsync(item.Id);
-            if (details.Value is { Waiting: 0, State: not null } stored && Describe(item, stored) is { } outcome)
+            var details = await api.Articles.FindAsync(item.Id).OrNullIfUnavailableAsync();
+            if (details is { Waiting: 0, State: not null } stored && Describe(item, stored) is { } outcome)
                 return outcome;
             await Task.Delay(ReceiptInterval, time);
         }

@@ -184,12 +184,9 @@ internal static class NewsroomMap
     {
         var articles = context.RequestServices.GetRequiredService<IngestionClient>().Within(CountTimeout).Articles;
         var lists = await Task.WhenAll(
-            articles.ListAsync(new(MaxCounted, ArticleStates.Review)),
-            articles.ListAsync(new(MaxCounted) { HasProposals = true })
+            articles.ListAsync(new(MaxCounted, ArticleStates.Review)).RequireAsync(),
+            articles.ListAsync(new(MaxCounted) { HasProposals = true }).RequireAsync()
         );
-        return new(
-            lists.Sum(list => list.Value?.Articles.Count() ?? 0),
-            lists.Any(list => list.Value?.Next is not null)
-        );
+        return new(lists.Sum(list => list.Articles.Count()), lists.Any(list => list.Next is not null));
     }
 }

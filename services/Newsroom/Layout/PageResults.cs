@@ -27,9 +27,13 @@ internal static class PageResults
         });
     }
 
-    /// <summary>A page that explains a problem, with its status.</summary>
+    /// <summary>A page that explains a problem, with its status. That of an outage keeps the form.</summary>
     public static IResult Error(Problem problem) =>
-        new RejectedForm(problem, message => Render<ErrorPage>(new { message }, problem.Status));
+        new RejectedForm(problem, message =>
+            problem.Status == StatusCodes.Status503ServiceUnavailable
+                ? new RetryResult(message, problem.Status)
+                : Render<ErrorPage>(new { message }, problem.Status)
+        );
 
     /// <summary>The problem as JSON (RFC 9457).</summary>
     public static IResult ToResult(this Problem problem) =>

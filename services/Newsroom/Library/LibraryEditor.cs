@@ -51,7 +51,7 @@ internal sealed class LibraryEditor(
         var item = await api.Library.FindAsync(id);
         if (!item.Ok)
             return item.Problem.Status == 404 ? item.Problem with { Detail = text["error.notFound"] } : item.Problem;
-        var uses = (await api.Library.ListUsesAsync(id)).Value;
+        var uses = await api.Library.ListUsesAsync(id).OrNullIfUnavailableAsync();
         var isWithinSections = actor.Sections is null || uses is { HasMore: false, Places: [] };
         var isUnused = uses is { Articles: [], Places: [], HasMore: false };
         return new MediaFile(
@@ -120,7 +120,9 @@ internal sealed class LibraryEditor(
             return patch.Problem;
         var changesRight = patch.Value.SetsRightsEnd;
         if ((changesRight || patch.Value.Focus is not null) && !file.Value.MayChangeRules)
-            return new Problem(text["media.rulesLocked"], StatusCodes.Status403Forbidden);
+            return file.Value.Uses is null
+                ? throw new OutageException(new(text["error.down"]))
+                : new Problem(text["media.rulesLocked"], StatusCodes.Status403Forbidden);
         var problem = await Librarian.ChangeAsync(id, patch.Value, form.Version);
         if (problem is null)
             await RecordAsync(changesRight ? "rightsChanged" : "changed", id);

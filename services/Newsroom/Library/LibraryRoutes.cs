@@ -22,11 +22,13 @@ internal static class LibraryRoutes
         var reading = pages.MapGroup("").Require(Permissions.Read);
         reading.MapGet("/media", (HttpRequest request, LibraryEditor editor) => ShowListAsync(request, editor));
         reading.MapGet(FilePath, (string id, string? done, LibraryEditor editor) => ShowFileAsync(id, editor, done));
-        reading.MapGet(FilePath + "/preview", async (string id, LibraryEditor editor) =>
-            await editor.ReadPreviewAsync(id) is var preview && preview.Ok
-                ? Results.Bytes(preview.Value, "image/jpeg")
-                : preview.Problem!.ToResult()
-        );
+        reading
+            .MapGet(FilePath + "/preview", async (string id, LibraryEditor editor) =>
+                await editor.ReadPreviewAsync(id) is var preview && preview.Ok
+                    ? Results.Bytes(preview.Value, "image/jpeg")
+                    : preview.Problem!.ToResult()
+            )
+            .ForScripts();
         reading.MapGet("/api/media", ShowPartAsync<MediaGrid>);
         reading.MapGet("/api/media/picker", ShowPartAsync<MediaPicker>);
         pages.MapPost("/media", UploadFormAsync).RequireSpareDisk().Require(Permissions.Write);
@@ -36,6 +38,7 @@ internal static class LibraryRoutes
                 async (HttpRequest request, string? name, string? upload, bool? isDocument, LibraryEditor editor) =>
                     (await editor.UploadRecordingAsync(request, name, upload, isDocument is true)).ToResult()
             )
+            .ForScripts()
             .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Require(Permissions.Write);

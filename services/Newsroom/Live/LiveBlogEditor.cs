@@ -51,10 +51,6 @@ internal sealed class LiveBlogEditor(
         (await api.Articles.FindAsync(id)).Then<LiveBlog>(details =>
             details switch
             {
-                { Version: > 0, Article: null } => new Problem(
-                    text["error.down"],
-                    StatusCodes.Status503ServiceUnavailable
-                ),
                 { Version: > 0, State: { } state } when details.ReadArticle() is { Kind: ArticleKind.Live } article =>
                     new LiveBlog(
                         id,

@@ -97,9 +97,7 @@ internal static class LiveRoutes
             return await next(call);
         var text = context.RequestServices.GetRequiredService<UiText>();
         var refusal = new Problem(text["live.needsLeave"], StatusCodes.Status403Forbidden);
-        return context.Request.Path.StartsWithSegments("/newsroom/api")
-            ? refusal.ToResult()
-            : PageResults.Error(refusal);
+        return context.IsScriptRequest() ? refusal.ToResult() : PageResults.Error(refusal);
     }
 
     private static async Task<IResult> ShowListAsync(string? after, LiveBlogEditor editor)

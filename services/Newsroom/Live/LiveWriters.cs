@@ -26,9 +26,9 @@ internal sealed class LiveWriters(
     {
         if (!actor.MayApprove)
             return new(text["error.needsPublish"], StatusCodes.Status403Forbidden);
-        var blog = await api.Articles.FindAsync(articleId);
+        var blog = await api.Articles.FindWithContentAsync(articleId);
         if (blog.Value?.ReadArticle() is not { } article)
-            return blog.Problem ?? new(text["error.down"], StatusCodes.Status503ServiceUnavailable);
+            return blog.Problem;
         if (await people.FindAsync(personId, default) is not { } person)
             return new(text["people.unknown"], StatusCodes.Status404NotFound);
         if (isAllowed && article.Kind != ArticleKind.Live)

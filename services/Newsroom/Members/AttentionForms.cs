@@ -17,7 +17,7 @@ internal sealed class AttentionForms(MemberClient members, TierForms tiers, Audi
     public static void Map(RouteGroupBuilder group)
     {
         group.MapGet("", (int? skip, string? done, AttentionForms forms) => forms.ShowAsync(skip ?? 0, done));
-        group.MapPost("", (IFormCollection form, AttentionForms forms) => forms.ActAsync(form));
+        group.MapPost("", (IFormCollection form, AttentionForms forms) => forms.ActAsync(form)).WithPlainField("key");
     }
 
     private async Task<IResult> ShowAsync(int skip, string? done, Problem? problem = null)

@@ -30,8 +30,8 @@ internal sealed class MemberForms(
         query ??= new();
         var overview = await members.ReadOverviewAsync();
         var found = await members.ListAsync(query with { Email = query.Email == "" ? null : query.Email });
-        return (overview.Problem ?? found.Problem) is { } outage
-            ? PageResults.Error(outage)
+        return (overview.Problem ?? found.Problem) is { } refusal
+            ? PageResults.Error(refusal)
             : PageResults.RenderForm<MembersPage>(
                 new
                 {

@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Audience;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Comments;
@@ -24,8 +25,7 @@ internal sealed class BlockNotifier(
     {
         if (site.Value.Newsletters.Count == 0)
             return;
-        var listed = await audience.ListBlocksAsync(stopping);
-        var blocks = listed.Value ?? throw new HttpRequestException(listed.Problem!.Detail);
+        var blocks = await audience.ListBlocksAsync(stopping).RequireAsync();
         if (blocks is [])
             return;
 

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
@@ -53,6 +54,7 @@ internal sealed class MailProofs(AudienceClient audience, StoredArticles article
         };
         if ((await audience.PreviewAsync(test)).Problem is { } problem)
             return problem;
-        return (await audience.ReadOverviewAsync(hasCharts: false)).Value?.HasRelay == false ? "testSaved" : "tested";
+        var overview = await audience.ReadOverviewAsync(hasCharts: false).RequireAsync();
+        return overview.HasRelay ? "tested" : "testSaved";
     }
 }

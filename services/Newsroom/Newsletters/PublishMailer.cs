@@ -32,11 +32,13 @@ internal sealed class PublishMailer(
     public async Task<string> SendAsync(string newsletter, string articleId, DateTimeOffset? time, string? planId)
     {
         var name = site.Value.FindNewsletter(newsletter)?.Name ?? newsletter;
-        var ordered = await audience.SendAsync(
-            planId is not null
-                ? new(newsletter, articleId, time?.AddMinutes(1)) { PlanId = planId }
-                : new(newsletter, articleId) { Embargo = time }
-        );
+        var ordered = await audience
+            .SendAsync(
+                planId is not null
+                    ? new(newsletter, articleId, time?.AddMinutes(1)) { PlanId = planId }
+                    : new(newsletter, articleId) { Embargo = time }
+            )
+            .CatchOutageAsync();
         if (!ordered.Ok)
             return text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail];
         await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");
@@ -48,7 +50,7 @@ internal sealed class PublishMailer(
     {
         if (!configuration.HasAudience() || site.Value.Newsletters is [])
             return null;
-        return await audience.ReplacePlanAsync(articleId, plan, successor) is null
+        return await audience.ReplacePlanAsync(articleId, plan, successor).CatchOutageAsync() is null
             ? null
             : text["newsletters.notMoved"];
     }

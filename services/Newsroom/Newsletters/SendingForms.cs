@@ -35,8 +35,8 @@ internal sealed class SendingForms(
             await audience.ReadOverviewAsync(false),
             await audience.ListSendingsAsync(isPush, before)
         );
-        if ((overview.Problem ?? sendings.Problem) is { } down)
-            return PageResults.Error(problem ?? down);
+        if ((overview.Problem ?? sendings.Problem) is { } refusal)
+            return PageResults.Error(problem ?? refusal);
         return PageResults.RenderForm<NewslettersPage>(
             new
             {

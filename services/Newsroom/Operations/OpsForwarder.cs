@@ -29,6 +29,7 @@ internal sealed class OpsForwarder(IngestionClient api, AuditLog audit, Actor ac
 
     private async Task<IResult> ForwardAsync(HttpContext context)
     {
+        RetryResult.KeepForm(context.Request);
         context.Request.Path.StartsWithSegments("/newsroom", out var page);
         return await api.TryForwardOpsAsync(context, page, text.Language, response =>
             TranslateAsync(response, context.RequestAborted)

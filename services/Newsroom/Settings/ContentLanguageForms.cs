@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
@@ -55,18 +56,15 @@ internal sealed class ContentLanguageForms(
         if (from is null || !SiteOptions.IsLanguageTag(from))
             return PageResults.Error(new(text["error.notFound"], StatusCodes.Status404NotFound));
         // This process may not have heard of the change yet.
-        var settings = await api.Settings.ReadAsync();
-        var pages = await api.Pages.ListAsync();
+        var settings = await api.Settings.ReadAsync().RequireAsync();
+        var pages = await api.Pages.ListAsync().RequireAsync();
         var articles = await api.Articles.ListAsync(new(PageSize, After: after) { Language = from });
-        if ((settings.Problem ?? pages.Problem ?? articles.Problem) is { } outage)
-            return PageResults.Error(outage);
-
-        var to = settings.Value!.Settings.Language!;
-        List<Offer> offers = after is null
-            ? [.. await OfferDraftsAsync(from, to), .. OfferPages(pages.Value!, from, to)]
-            : [];
-        offers.AddRange(OfferArticles(articles.Value!, from, to));
-        var next = articles.Value!.Next;
+        if (!articles.Ok)
+            return PageResults.Error(articles.Problem);
+        var to = settings.Settings.Language!;
+        List<Offer> offers = after is null ? [.. await OfferDraftsAsync(from, to), .. OfferPages(pages, from, to)] : [];
+        offers.AddRange(OfferArticles(articles.Value, from, to));
+        var next = articles.Value.Next;
         if (form is null && offers is [] && next is null)
             return Results.Redirect("/newsroom/settings/languages?done=saved");
 
@@ -98,7 +96,7 @@ internal sealed class ContentLanguageForms(
         {
             if (time.GetElapsedTime(start) > Budget)
                 return [.. failures, text["languages.outOfTime"]];
-            if (await offer.ApplyAsync() is { } problem)
+            if (await offer.ApplyAsync().CatchOutageAsync() is { } problem)
                 failures.Add($"{offer.Item.Title}: {problem.Detail}");
             else
                 offers.Remove(offer);

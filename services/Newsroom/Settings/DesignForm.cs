@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
 using Broadsheet.Site.Design;
@@ -117,9 +118,8 @@ internal sealed class DesignForm(IFormCollection form, SettingsClient api)
 
     private async Task<Dictionary<string, Dictionary<string, string>>?> ReadThemeSettingsAsync(SiteSettings basis)
     {
-        var themes = await api.ListThemesAsync();
-        Problem ??= themes.Problem;
-        var theme = themes.Value?.Find(one => one.Id == ((string?)form["theme"] ?? basis.Theme));
+        var themes = await api.ListThemesAsync().RequireAsync();
+        var theme = themes.Find(one => one.Id == ((string?)form["theme"] ?? basis.Theme));
         if (theme is null || !form.ContainsKey(GetFieldName(theme, "")))
             return null;
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -73,9 +74,7 @@ internal static class SettingsRoutes
         var current = await api.Settings.ReadAsync();
         if (!current.Ok)
             return PageResults.Error(problem ?? current.Problem);
-        var themes = group == SettingsGroup.Design ? await api.Settings.ListThemesAsync() : default;
-        if (themes.Problem is not null)
-            return PageResults.Error(themes.Problem);
+        var themes = group == SettingsGroup.Design ? await api.Settings.ListThemesAsync().RequireAsync() : [];
         var values = SettingsForm.Overlay(current.Value.Settings, typed);
         return PageResults.RenderForm<SettingsPage>(
             new
@@ -83,7 +82,7 @@ internal static class SettingsRoutes
                 Current = current.Value,
                 Values = values,
                 Group = group,
-                Themes = themes.Value ?? [],
+                Themes = themes,
                 HasChanges = SettingsForm.FindChanges(current.Value, values).Count > 0,
                 IsOutdated = basis is not null && basis != current.Value.Version,
                 Done = done,
@@ -147,7 +146,7 @@ internal static class SettingsRoutes
         UiText text
     )
     {
-        var read = await ReadChangesAsync(form, api);
+        var read = await ReadChangesAsync(form, api).CatchOutageAsync();
         return (read.Problem ?? read.Value!.UploadProblem) is { } problem
             ? ShowPreviewError(problem, text)
             : await PreviewAsync(read.Value!.Changes, form["path"], api, response, text);
@@ -183,7 +182,7 @@ internal static class SettingsRoutes
         UiText text
     )
     {
-        var preview = await api.Settings.PreviewAsync(changes, path ?? "/");
+        var preview = await api.Settings.PreviewAsync(changes, path ?? "/").CatchOutageAsync();
         if (preview.Value is not { } page)
             return ShowPreviewError(preview.Problem!, text);
         response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', page.Styles);
@@ -204,7 +203,7 @@ internal static class SettingsRoutes
                 new
                 {
                     Versions = versions.Value,
-                    Themes = (await api.Settings.ListThemesAsync()).Value ?? [],
+                    Themes = await api.Settings.ListThemesAsync().RequireAsync(),
                     Current = current.Value.Version,
                 },
                 problem

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
@@ -34,7 +35,7 @@ internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Ac
         var accounts = await api.Social.ListAccountsAsync();
         if (!accounts.Ok)
             return PageResults.Error(accounts.Problem);
-        var terms = (await api.Terms(TermKind.Section).ListAsync(MaxSections)).Value?.Items ?? [];
+        var terms = (await api.Terms(TermKind.Section).ListAsync(MaxSections).RequireAsync()).Items;
         return PageResults.RenderForm<SocialAccountsPage>(
             new
             {

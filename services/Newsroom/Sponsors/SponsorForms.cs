@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
@@ -48,7 +49,7 @@ internal sealed class SponsorForms(IngestionClient api, AuditLog audit, Actor ac
 
     private async Task<IResult> ShowAsync(Sponsor sponsor, int version, Problem? problem = null)
     {
-        var sections = (await api.Terms(TermKind.Section).ListAsync(MaxSections)).Value?.Items ?? [];
+        var sections = (await api.Terms(TermKind.Section).ListAsync(MaxSections).RequireAsync()).Items;
         return PageResults.RenderForm<SponsorPage>(
             new
             {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
@@ -84,13 +85,11 @@ internal sealed class StaticPageForms(
 
     private async Task<IResult> ShowAsync(string id, Problem? problem = null)
     {
-        var (page, list) = (await api.Pages.FindAsync(id), await api.Pages.ListAsync());
-        return page.Ok
-            ? PageResults.RenderForm<RemovalPage>(
-                new { Stored = page.Value, Others = list.Value?.Pages ?? [] },
-                problem
-            )
-            : PageResults.Error(page.Problem);
+        var page = await api.Pages.FindAsync(id);
+        if (!page.Ok)
+            return PageResults.Error(page.Problem);
+        var list = await api.Pages.ListAsync().RequireAsync();
+        return PageResults.RenderForm<RemovalPage>(new { Stored = page.Value, Others = list.Pages }, problem);
     }
 
     private async Task<IResult> MoveAsync(string id, IFormCollection fields)

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -215,7 +216,7 @@ internal sealed class TermForms(
         for (var check = 0; former is not null && check < MoveChecks; check++)
         {
             await Task.Delay(MoveCheckInterval, time);
-            if ((await ListMovesAsync(area)).Value is not { Moves.Count: > 0 })
+            if (await ListMovesAsync(area).OrNullIfUnavailableAsync() is not { Moves.Count: > 0 })
                 break;
         }
         return Results.Redirect($"{area.GetUrl(term.Id)}?done={action}");

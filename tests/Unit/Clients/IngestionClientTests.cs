@@ -1,6 +1,7 @@
 using System.Net;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Xunit;
 
@@ -34,21 +35,34 @@ public sealed class IngestionClientTests : HttpMessageHandler, IHttpClientFactor
     }
 
     [Theory]
-    [InlineData(412, """{"detail":"It has changed."}""", 412, "! It has changed.", "outdated")]
-    [InlineData(503, """{"detail":"Storage is down."}""", 503, "! Storage is down.", "unavailable")]
-    [InlineData(502, "<html>", 503, "! Ingestion is not responding.", null)]
-    public async Task A_rejection_keeps_its_explanation_and_anything_else_is_an_outage(
-        int status,
-        string body,
-        int expectedStatus,
-        string expected,
-        string? code
-    )
+    [InlineData(412, "outdated")]
+    [InlineData(507, "diskFull")]
+    public async Task A_rejection_is_returned_with_its_explanation(int status, string code)
     {
-        respond = () => new((HttpStatusCode)status) { Content = new StringContent(body) };
-        var problem = (await Api.Articles.FindAsync("a")).Problem!;
+        Respond(status, $$"""{"detail":"No.","code":"{{code}}"}""");
 
-        Assert.Equal(new Problem(expected, expectedStatus) { Code = code }, problem);
+        Assert.Equal(new Problem("! No.", status) { Code = code }, (await Api.Articles.FindAsync("a")).Problem);
+    }
+
+    [Theory]
+    [InlineData(503, """{"detail":"Storage is down."}""", "! Storage is down.", "unavailable")]
+    [InlineData(502, "<html>", "! Ingestion is not responding.", null)]
+    [InlineData(200, """{"id":"a","version":2,"waiting":0}""", "! Ingestion is not responding.", null)]
+    public async Task An_outage_is_thrown_with_its_explanation(int status, string body, string expected, string? code)
+    {
+        Respond(status, body);
+        var outage = await Assert.ThrowsAsync<OutageException>(() => Api.Articles.FindAsync("a"));
+
+        Assert.Equal(new Problem(expected, 503) { Code = code }, outage.Problem);
+    }
+
+    [Fact]
+    public async Task An_article_that_waits_for_Storage_is_found_but_has_no_content_yet()
+    {
+        Respond(200, """{"id":"a","version":0,"waiting":1}""");
+
+        Assert.Equal(1, (await Api.Articles.FindAsync("a")).Value?.Waiting);
+        await Assert.ThrowsAsync<OutageException>(() => Api.Articles.FindWithContentAsync("a"));
     }
 
     protected override Task<HttpResponseMessage> SendAsync(
@@ -59,4 +73,7 @@ public sealed class IngestionClientTests : HttpMessageHandler, IHttpClientFactor
         sent = request;
         return Task.FromResult(respond());
     }
+
+    private void Respond(int status, string body) =>
+        respond = () => new((HttpStatusCode)status) { Content = new StringContent(body) };
 }

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
@@ -39,14 +40,14 @@ internal sealed class DraftPreview(
     public async Task<IResult> RenderAsync(Draft draft, bool isShared = false)
     {
         var (articles, article) = (clients.Create(Actor.SiteReader).Articles, DraftArticle.Parse(draft.Article));
-        if (isShared && await removedKeys.ContainsAsync(draft.ShareOrigin?.ActorId) is not false and var isRemoved)
-            return isRemoved is null ? PageResults.Error(Down()) : Expired();
+        if (isShared && await removedKeys.ContainsAsync(draft.ShareOrigin?.ActorId))
+            return Expired();
         string? storedId = null;
         if (draft.ArticleId is { } id)
         {
-            var read = await articles.FindAsync(id);
+            var read = await articles.FindWithContentAsync(id);
             if (read.Value is not { Article: { } stored } details)
-                return PageResults.Error(read.Problem ?? Down());
+                return PageResults.Error(read.Problem!);
             if (isShared && !await IsSharedAsync(draft, details, articles))
                 return Expired();
             storedId = details.Version > 0 ? id : null;
@@ -58,9 +59,9 @@ internal sealed class DraftPreview(
         else if (
             isShared
             && draft.ShareOrigin is { WasSourceKilled: false }
-            && await ShareOrigin.IsSourceKilledAsync(draft, articles) is not false and var isKilled
+            && await ShareOrigin.IsSourceKilledAsync(draft, articles)
         )
-            return isKilled is null ? PageResults.Error(Down()) : Expired();
+            return Expired();
         if (
             isShared
             && draft.PageId is { } pageId
@@ -70,11 +71,9 @@ internal sealed class DraftPreview(
         var cleaned = await CleanAsync(articles, article, storedId);
         if (!cleaned.Ok)
             return PageResults.Error(cleaned.Problem);
-        if (
-            (await rendering.PreviewArticleAsync(cleaned.Value.Article, context.RequestAborted, draft.IsPage)).Value
-            is not { } page
-        )
-            return PageResults.Error(Down());
+        var page = await rendering
+            .PreviewArticleAsync(cleaned.Value.Article, context.RequestAborted, draft.IsPage)
+            .RequireAsync();
         foreach (var (name, values) in page.PolicyHeaders)
             context.Response.Headers[name] = values;
         return Results.Bytes(page.Html, "text/html; charset=utf-8");
@@ -114,17 +113,15 @@ internal sealed class DraftPreview(
             return false;
         // An article under embargo may have been killed and revived since.
         return article.Version == origin.Version
-            || (await articles.ListVersionsAsync(article.Id, origin.Version, MaxVersions)).Value?.All(version =>
+            || (await articles.ListVersionsAsync(article.Id, origin.Version, MaxVersions).RequireAsync()).All(version =>
                 version.Status == ArticleStatus.Published
-            ) == true;
+            );
     }
 
     private async Task<bool> HasMakerAccessAsync(ShareOrigin? origin, string section) =>
         origin is null
         || origin.ActorId.StartsWith(Actor.KeyPrefix, StringComparison.Ordinal)
         || (await people.FindAsync(origin.ActorId, origin.Time, context.RequestAborted))?.Reaches(section) == true;
-
-    private Problem Down() => new(text["error.down"], StatusCodes.Status503ServiceUnavailable);
 
     private IResult Expired() => PageResults.Error(new(text["preview.expired"], StatusCodes.Status404NotFound));
 }

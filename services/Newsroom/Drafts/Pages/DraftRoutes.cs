@@ -19,7 +19,7 @@ internal static class DraftRoutes
         DraftMail.Map(pages);
         pages.MapPost("/drafts", CreateAsync);
         pages.MapGet("/drafts/{id}", ShowEditorAsync);
-        pages.MapGet("/drafts/{id}/check", ShowCheckAsync);
+        pages.MapGet("/drafts/{id}/check", ShowCheckAsync).ForScripts();
         pages.MapGet("/drafts/{id}/versions", ShowVersionsAsync);
         pages.MapPost(
             "/drafts/{id}/versions/{version:int}/restore",
@@ -158,14 +158,14 @@ internal static class DraftRoutes
         var draft = await store.FindAsync(id, CancellationToken.None);
         if (draft.Value is null || DraftArticle.GetOriginal(DraftArticle.Parse(draft.Value.Article)) is not { } link)
             return (draft.Problem ?? new(text["error.notFound"], StatusCodes.Status404NotFound)).ToResult();
-        var original = await api.Articles.FindAsync(link.Id);
+        var original = await api.Articles.FindWithContentAsync(link.Id);
         var article = DraftArticle.Parse(draft.Value.Article);
         var canKeepFree =
             draft.Value.ArticleId is not null
             && original.Value?.Article?["restrictedTo"] is not null
             && article["restrictedTo"] is null or JsonArray { Count: 0 }
             && article["translationOf"]!["isKeptFree"]?.ToString() != "true";
-        return original.Value?.State is not null || original.Problem?.Status == StatusCodes.Status404NotFound
+        return original.Ok || original.Problem.Status == StatusCodes.Status404NotFound
             ? PageResults.Render<OriginalView>(
                 new
                 {
@@ -174,7 +174,7 @@ internal static class DraftRoutes
                     CanKeepFree = canKeepFree,
                 }
             )
-            : (original.Problem ?? new(text["error.down"], StatusCodes.Status503ServiceUnavailable)).ToResult();
+            : original.Problem.ToResult();
     }
 
     private static IResult Open(Result<Draft> draft, QueryString query = default) =>

@@ -91,9 +91,9 @@ internal sealed class DraftChecker(
 
     private async Task<Result<PublishCheck>> CompareAsync(PublishCheck check, Draft draft, DraftOrigin origin)
     {
-        var read = await api.Articles.FindAsync(draft.ArticleId!);
+        var read = await api.Articles.FindWithContentAsync(draft.ArticleId!);
         if (read.Value is not { Article: { } stored } current)
-            return read.Problem ?? new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable);
+            return read.Problem!;
         var plans = origin.PlanId is null
             ? Array.Empty<ListedPlan>()
             : await api.Articles.ListPlansAsync(draft.ArticleId!);
@@ -147,8 +147,8 @@ internal sealed class DraftChecker(
             article,
             check.Current is { Version: > 0 } ? check.Current.Id : null
         );
-        if (dryRun.Problem is { Status: >= StatusCodes.Status500InternalServerError } outage)
-            return outage;
+        if (dryRun.Problem is { Status: StatusCodes.Status507InsufficientStorage } full)
+            return full;
         if (dryRun.Value?.Article is { RestrictedTo: not null } shown && EmptyLead.IsIn(shown))
             check = check with { Checklist = [new(text["check.noLead"], "lead", false), .. check.Checklist] };
         return dryRun.Ok

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -142,13 +143,12 @@ internal sealed class DraftPublisher(
         if (draft.Origin?.PlanId is { } replaced)
         {
             notice = ChangeReport.JoinNotices([notice, await mailer.ReplacePlanAsync(articleId, replaced, planId)]);
-            await api.Articles.CancelPlanAsync(articleId, replaced);
+            await api.Articles.CancelPlanAsync(articleId, replaced).OrNullIfMissingAsync();
         }
         if (draft.Origin?.ProposalId is { } proposal)
-            await api.Articles.IgnoreProposalAsync(articleId, proposal);
-        var after = (await api.Articles.FindAsync(articleId)).Value is { Waiting: 0, Article: not null } stored
-            ? stored
-            : null;
+            notice = ChangeReport.JoinNotices([notice, await DropProposalAsync(articleId, proposal)]);
+        var read = await api.Articles.FindWithContentAsync(articleId).OrNullIfUnavailableAsync();
+        var after = read is { Waiting: 0 } ? read : null;
         var hashes = after is null ? [] : DraftArticle.Hash(after.Article!);
         // A translation may have taken its original's restriction. An outdated hash brings that into the draft.
         if (
@@ -220,20 +220,33 @@ internal sealed class DraftPublisher(
         );
     }
 
+    // Returns a warning if the proposal may still wait in the inbox.
+    private async Task<string?> DropProposalAsync(string articleId, string proposal)
+    {
+        var dropped = await api.Articles.IgnoreProposalAsync(articleId, proposal).CatchOutageAsync();
+        return dropped.Problem is null or { Status: StatusCodes.Status404NotFound }
+            ? null
+            : text["publish.proposalKept"];
+    }
+
     // The API names a stopped plan by its id. The draft's own needs no word, because the draft replaces it.
-    private async Task<string?> RewordAsync(string? notice, Draft draft) =>
-        notice is null || draft.ArticleId is null
-            ? notice
-            : ((await api.Articles.ListPlansAsync(draft.ArticleId)).Value ?? [])
-                .Where(plan => plan.Problem is not null)
-                .Aggregate(notice, (words, plan) =>
-                    words.Replace(
-                        ChangeReport.DescribeStopped(plan.Id, plan.Time, plan.Problem!),
-                        plan.Id == draft.Origin?.PlanId ? "" : text["publish.stopped", text.FormatTime(plan.Time)],
-                        StringComparison.Ordinal
-                    )
+    private async Task<string?> RewordAsync(string? notice, Draft draft)
+    {
+        if (notice is null || draft.ArticleId is null)
+            return notice;
+        if (await api.Articles.ListPlansAsync(draft.ArticleId).OrNullIfUnavailableAsync() is not { } plans)
+            return notice;
+        return plans
+            .Where(plan => plan.Problem is not null)
+            .Aggregate(notice, (words, plan) =>
+                words.Replace(
+                    ChangeReport.DescribeStopped(plan.Id, plan.Time, plan.Problem!),
+                    plan.Id == draft.Origin?.PlanId ? "" : text["publish.stopped", text.FormatTime(plan.Time)],
+                    StringComparison.Ordinal
                 )
-                .Trim();
+            )
+            .Trim();
+    }
 
     // A field in which others' changes were kept is outdated in the draft. Its old hash says so.
     private static Dictionary<string, string> KeepUnseenChanges(

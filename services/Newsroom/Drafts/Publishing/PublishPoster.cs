@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site.Social;
 
@@ -26,7 +27,9 @@ internal sealed class PublishPoster(
 
     /// <summary>Returns a notice if it fails, because the article has changed by now.</summary>
     public async Task<string?> FinishAsync() =>
-        await SaveAsync(choices.Where(IsDeferred)) is { } problem ? text["social.error.unsaved", problem.Detail] : null;
+        await SaveAsync(choices.Where(IsDeferred)).CatchOutageAsync() is { } problem
+            ? text["social.error.unsaved", problem.Detail]
+            : null;
 
     private bool IsDeferred(SocialChoice? choice) =>
         check.Current?.State == ArticleStates.Published && choice?.IsChosen != false;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
@@ -18,7 +19,7 @@ internal sealed class QuickFixes(
     /// <summary>Warns of the schedule that a fix would stop, because both change the same field or paragraph.</summary>
     public async Task<List<ChecklistItem>> CheckAsync(string articleId, JsonObject fixedArticle)
     {
-        var plans = (await api.Articles.ListPlansAsync(articleId)).Value ?? [];
+        var plans = await api.Articles.ListPlansAsync(articleId).RequireAsync();
         return
         [
             .. from draft in await ListSharedAsync(articleId)

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
@@ -141,8 +142,10 @@ internal sealed partial class SiteChecklist(
         }
         if (draft.ArticleId is not null && site.Value.Editions.Count > 0)
         {
-            var translations = await api.Articles.ListAsync(new(MaxTranslations) { TranslationOf = draft.ArticleId });
-            foreach (var translation in translations.Value?.Articles ?? [])
+            var translations = await api
+                .Articles.ListAsync(new(MaxTranslations) { TranslationOf = draft.ArticleId })
+                .RequireAsync();
+            foreach (var translation in translations.Articles)
                 items.Add(
                     new(
                         text[
@@ -178,7 +181,7 @@ internal sealed partial class SiteChecklist(
         ];
 
         async Task<IEnumerable<ListedArticle>> ListAsync(ArticleListQuery query) =>
-            (await api.Articles.ListAsync(query)).Value?.Articles ?? [];
+            (await api.Articles.ListAsync(query).RequireAsync()).Articles;
     }
 
     /// <summary>

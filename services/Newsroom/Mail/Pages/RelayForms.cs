@@ -45,8 +45,8 @@ internal sealed class RelayForms(
 
         await using var former = mailer.Relay is null ? null : mailer.CreateConnection();
         var next = isRemoval ? SavedConnection.CreateEmpty(MailRegistration.RelayName) : typed.ToConnection(password);
-        if (configuration.HasAudience() && await audience.SaveRelayAsync(next) is { } outage)
-            return Reject(outage);
+        if (configuration.HasAudience() && await audience.SaveRelayAsync(next) is { } refusal)
+            return Reject(refusal);
         await store.SaveAsync(next);
         await changes.AnnounceAsync(isRemoval ? "relay.removed" : "relay.saved", mailer.Relay, Url, former);
         return Results.Redirect($"{Url}?done={(isRemoval ? "disconnected" : "relaySaved")}");

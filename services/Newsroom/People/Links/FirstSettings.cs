@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
@@ -20,16 +21,13 @@ internal sealed class FirstSettings(IngestionClientFactory clients, AuditLog aud
     private static readonly string[] Fields = ["name", "language", "timeZone"];
     private static readonly Actor Reader = Actor.SiteReader with { Permissions = (Permissions)Role.Administrator };
 
-    /// <summary>The settings of a site without articles of its own; null for any other, and in an outage.</summary>
+    /// <summary>The settings of a site without articles of its own; null for any other.</summary>
     public async Task<SettingsVersion?> FindForNewSiteAsync()
     {
         var api = clients.Create(Reader);
-        var stored = await api.Articles.ListAsync(new(MoreThanSamples));
-        if (!stored.Ok)
-            return null;
-        var samples = await api.Operations.ListSamplesAsync();
-        var hasOwn = stored.Value.Articles.Count() > (samples.Value?.Articles ?? 0);
-        return hasOwn ? null : (await api.Settings.ReadAsync()).Value;
+        var stored = await api.Articles.ListAsync(new(MoreThanSamples)).RequireAsync();
+        var samples = await api.Operations.ListSamplesAsync().RequireAsync();
+        return stored.Articles.Count() > samples.Articles ? null : await api.Settings.ReadAsync().RequireAsync();
     }
 
     /// <summary>Saves the fields that are filled in. A form without any changes nothing.</summary>

@@ -33,6 +33,7 @@ internal sealed class JoinForm(
         pages.MapGet("/join", (string? token, JoinForm join) => join.ShowAsync(token ?? "")).AllowAnonymous();
         pages
             .MapPost("/join", (IFormCollection form, JoinForm join) => join.SubmitAsync(form))
+            .WithPlainField("token")
             .AllowDiskReserve()
             .AllowAnonymous();
     }
@@ -120,12 +121,7 @@ internal sealed class JoinForm(
     {
         if (await FindStoredAsync(token) is not { } link)
             return Gone;
-        return await removedKeys.ContainsAsync(link.IssuerId) switch
-        {
-            null => new Problem(text["error.down"], StatusCodes.Status503ServiceUnavailable),
-            true => Gone,
-            false => link,
-        };
+        return await removedKeys.ContainsAsync(link.IssuerId) ? Gone : link;
     }
 
     private async Task<OneTimeLink?> FindStoredAsync(string token) =>

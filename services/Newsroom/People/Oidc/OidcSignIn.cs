@@ -73,7 +73,7 @@ internal sealed partial class OidcSignIn(
         var id = Person.DeriveId(email);
         if (
             await links.FindInvitationAsync(id) is { } link
-            && await removedKeys.ContainsAsync(link.IssuerId) == false
+            && !await removedKeys.ContainsAsync(link.IssuerId)
             && await links.TryRedeemAsync(link)
         )
         {

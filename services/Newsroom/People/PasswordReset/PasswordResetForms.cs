@@ -29,6 +29,7 @@ internal sealed class PasswordResetForms(
             .AllowDiskReserve();
         open.MapGet("/reset-password", (string? token, PasswordResetForms forms) => forms.ShowAsync(token ?? ""));
         open.MapPost("/reset-password", (IFormCollection form, PasswordResetForms forms) => forms.ResetAsync(form))
+            .WithPlainField("token")
             .AllowDiskReserve();
     }
 

@@ -38,7 +38,7 @@ public sealed record ArticleDetails(string Id, int Version, int Waiting, string?
 
     public QueuedArticle? ReadArticle() => Article.Deserialize<QueuedArticle>(JsonDefaults.Options);
 
-    /// <summary>The path of its section; null while Storage is down.</summary>
+    /// <summary>The path of its section; null without content.</summary>
     public string? ReadSectionPath() => ReadArticle() is { } article ? SectionLimit.ToPath(article.Section) : null;
 
     public QueuedReview? ReadReview() => Review.Deserialize<QueuedReview>(JsonDefaults.Options);

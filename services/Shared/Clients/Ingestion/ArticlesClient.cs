@@ -21,7 +21,20 @@ public sealed class ArticlesClient(IngestionClient api)
                 + $"{(query.HasProposals ? "proposals" : query.HasOriginalChange ? "originalChange" : null):has}"
         );
 
-    public Task<Result<ArticleDetails>> FindAsync(string id) => api.GetAsync<ArticleDetails>($"/api/articles/{id}");
+    /// <summary>An article. One that was accepted but is not stored yet has version 0, and may lack content.</summary>
+    public async Task<Result<ArticleDetails>> FindAsync(string id)
+    {
+        var found = await api.GetAsync<ArticleDetails>($"/api/articles/{id}");
+        // The API responds without a state while Storage is down.
+        return found.Value is { Version: > 0, State: null } ? throw api.CreateOutage() : found;
+    }
+
+    /// <summary>An article with its state and content. One that still waits for Storage counts as an outage.</summary>
+    public async Task<Result<ArticleDetails>> FindWithContentAsync(string id)
+    {
+        var found = await FindAsync(id);
+        return found.Value is { State: null } or { Article: null } ? throw api.CreateOutage() : found;
+    }
 
     public Task<Result<ListedVersion[]>> ListVersionsAsync(string id, int after, int limit) =>
         api.GetAsync<ListedVersion[]>($"/api/articles/{id}/versions{after:after}{limit:limit}");

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Microsoft.AspNetCore.Mvc;
 
@@ -8,7 +9,8 @@ namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>
 /// Calls the public API of Ingestion's program with the rights of one person or key. A method with a version is
-/// rejected with status 412 if the resource has another one; version 0 matches any.
+/// rejected with status 412 if the resource has another one; version 0 matches any. No answer is an <see
+/// cref="OutageException"/>, and so is an outage that the API reports, such as that of Storage.
 /// </summary>
 public sealed class IngestionClient(
     IHttpClientFactory clients,
@@ -126,9 +128,19 @@ public sealed class IngestionClient(
                     message.Headers.IfMatch.Add(new($"\"{version.ToString(CultureInfo.InvariantCulture)}\""));
             },
         };
-        var result = await SendAsync(request, ReadAsync<T>, identity.Cancellation);
-        return result.Ok ? result : identity.Explain(result.Problem);
+        try
+        {
+            var result = await SendAsync(request, ReadAsync<T>, identity.Cancellation);
+            return result.Ok ? result : identity.Explain(result.Problem);
+        }
+        catch (OutageException outage)
+        {
+            throw new OutageException(identity.Explain(outage.Problem), outage.InnerException);
+        }
     }
+
+    /// <summary>The outage that a response shows by lacking a part.</summary>
+    internal OutageException CreateOutage() => new(identity.Explain(Unavailable));
 
     // The API explains its own outages, such as that of Storage.
     private async Task<Result<T>> ReadAsync<T>(HttpResponseMessage response)
@@ -141,7 +153,11 @@ public sealed class IngestionClient(
         if (response.IsSuccessStatusCode)
             return JsonSerializer.Deserialize<T>(json, JsonDefaults.Options)!;
         var problem = JsonSerializer.Deserialize<ProblemDetails>(json, JsonDefaults.Options);
+        var status = (int)response.StatusCode;
         var detail = problem?.Detail ?? identity.Explain(Unavailable).Detail;
-        return ProblemFields.Read(detail, (int)response.StatusCode, problem?.Extensions);
+        var read = ProblemFields.Read(detail, status, problem?.Extensions);
+        return status is >= 500 and not StatusCodes.Status507InsufficientStorage
+            ? throw new OutageException(read)
+            : read;
     }
 }

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Clients.Ingestion;
 
@@ -8,9 +9,9 @@ public sealed class OperationsClient(IngestionClient api)
     /// <summary>The name and the rights of the client's own key.</summary>
     public Task<Result<ApiCaller>> ReadCallerAsync() => api.GetAsync<ApiCaller>($"/api/me");
 
-    /// <summary>Whether a key has not been removed; null if the API does not answer.</summary>
-    public async Task<bool?> HasKeyAsync(string id) =>
-        (await api.GetAsync<KeyName[]>($"/api/keys")).Value?.Any(key => (key.CallerId ?? key.Id) == id);
+    /// <summary>Whether a key has not been removed.</summary>
+    public async Task<bool> HasKeyAsync(string id) =>
+        (await api.GetAsync<KeyName[]>($"/api/keys").RequireAsync()).Any(key => (key.CallerId ?? key.Id) == id);
 
     /// <summary>Answers that the site has <c>moved</c>, or is a <c>copy</c>.</summary>
     public Task<Result<AddressReport>> AnswerAddressAsync(string answer) =>
@@ -18,9 +19,7 @@ public sealed class OperationsClient(IngestionClient api)
 
     public Task<Result<SiteStatus>> ReadStatusAsync() => api.GetAsync<SiteStatus>($"/api/status");
 
-    /// <summary>Null if the API does not answer.</summary>
-    public async Task<int?> CountFailedAsync() =>
-        (await api.GetAsync<FailedGroupSize[]>($"/api/failed")).Value?.Sum(group => group.Count);
+    public Task<Result<FailedGroupSize[]>> ListFailedAsync() => api.GetAsync<FailedGroupSize[]>($"/api/failed");
 
     public Task<Result<SourceName[]>> ListSourcesAsync() => api.GetAsync<SourceName[]>($"/api/sources");
 
@@ -36,5 +35,5 @@ public sealed class OperationsClient(IngestionClient api)
 
     private sealed record KeyName(string Id, string? CallerId);
 
-    private sealed record FailedGroupSize(int Count);
+    public sealed record FailedGroupSize(int Count);
 }
