@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Diagnostics;
 
 namespace Broadsheet.Newsroom.Layout;
 
-/// <summary>Declares how an endpoint below <c>/newsroom</c> responds in an outage. By default it gives a page.</summary>
+/// <summary>Declares how an endpoint below <c>/newsroom</c> responds in an outage: by default with a page.</summary>
 internal static class PageConventions
 {
     /// <summary>Marks an endpoint outside <c>/newsroom/api</c> whose failures are read by a script, as JSON.</summary>

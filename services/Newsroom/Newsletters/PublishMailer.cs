@@ -45,12 +45,12 @@ internal sealed class PublishMailer(
         return text["newsletters.alsoSent", name];
     }
 
-    /// <summary>Keeps the mail of a scheduled change that is replaced. Returns a warning if that fails.</summary>
-    public async Task<string?> ReplacePlanAsync(string articleId, string plan, string? successor)
+    /// <summary>Sends the mail of a scheduled change that was published early. Returns a warning if that fails.</summary>
+    public async Task<string?> SendNowAsync(string articleId, string plan)
     {
         if (!configuration.HasAudience() || site.Value.Newsletters is [])
             return null;
-        return await audience.ReplacePlanAsync(articleId, plan, successor).CatchOutageAsync() is null
+        return await audience.ReplacePlanAsync(articleId, plan, successor: null).CatchOutageAsync() is null
             ? null
             : text["newsletters.notMoved"];
     }

@@ -12,7 +12,11 @@ internal sealed record DraftMerge(JsonObject Patch, IReadOnlyList<string> Confli
     public static DraftMerge ForArticle(Draft draft, DraftOrigin origin, JsonObject stored)
     {
         var patch = DraftArticle.CreatePatch(origin.Article, draft.Article);
-        var conflicts = origin.FindChanged(stored).Where(patch.ContainsKey).ToList();
+        // The same change undoes nothing. It may be the draft's own, from an attempt whose response was lost.
+        var conflicts = origin
+            .FindChanged(stored)
+            .Where(name => patch.ContainsKey(name) && !JsonNode.DeepEquals(patch[name], stored[name]))
+            .ToList();
         if (conflicts.Contains("body") && MergeBodies(DraftArticle.Parse(origin.Article), patch, stored) is { } body)
         {
             patch["body"] = body;

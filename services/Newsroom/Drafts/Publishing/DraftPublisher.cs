@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -13,7 +15,8 @@ namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>
 /// Sends a draft to the article API. A new article has the draft's id in its guid, so repeating a request makes no
-/// second article. Of a stored article only the edited fields are sent, so other people's changes stay.
+/// second article, and a scheduled change replaces the draft's earlier one. Of a stored article only the edited fields
+/// are sent, so other people's changes stay.
 /// </summary>
 internal sealed class DraftPublisher(
     DraftStore store,
@@ -104,14 +107,17 @@ internal sealed class DraftPublisher(
     )
     {
         var (current, fields) = (check.Current, check.Patch);
-        if (order.Note is { } note)
+        if (order.Note is { } note && !HasArrived(note, draft, check))
         {
             var earlier = current?.Article!["notes"]?.AsArray() ?? [];
             fields["notes"] = new JsonArray([.. earlier.Append(note).Select(one => one!.DeepClone())]);
         }
         if (current is null)
         {
-            (fields["guid"], fields["embargo"]) = (DraftChecker.GetGuid(draft), time);
+            // A translation without an embargo would take its original's.
+            var isFreed = order.LiftsEmbargo && draft.OriginalId is not null;
+            fields["guid"] = DraftChecker.GetGuid(draft);
+            fields["embargo"] = time ?? (isFreed ? clock.Now() : null);
             return await api.Articles.CreateAsync(fields);
         }
         if (check.ReviewTag is { } tag)
@@ -121,12 +127,35 @@ internal sealed class DraftPublisher(
         if (current.State == ArticleStates.Embargoed && (time is not null || order.LiftsEmbargo))
             (fields["embargo"], time) = (time, null);
         if (fields.Count == 0)
-            return new WriteOutcome();
+            return await CancelPlanAsync(draft);
+        fields["replaces"] = GetPlanId(draft);
         if (draft.IsQuickFix)
             fields["mergesPlans"] = true;
         return time is { } at
             ? await api.Articles.AddPlanAsync(current.Id, fields, at, current.Version)
             : await api.Articles.ChangeAsync(current.Id, fields, current.Version);
+    }
+
+    // An attempt whose response was lost has stored the note together with the edits.
+    private static bool HasArrived(JsonObject note, Draft draft, PublishCheck check) =>
+        check.Current?.Article is { } stored
+        && JsonNode.DeepEquals(stored["notes"]?.AsArray().LastOrDefault()?["text"], note["text"])
+        && draft.Origin!.FindChanged(stored).Any(check.Patch.ContainsKey);
+
+    // The id of a first plan is derived, so that the next attempt also replaces one whose response was lost.
+    private static string GetPlanId(Draft draft) =>
+        draft.Origin!.PlanId
+        ?? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(draft.Id + draft.Origin.Article)), 0, 16);
+
+    // A draft whose edits were all undone has nothing to put in the place of its plan.
+    private async Task<Result<WriteOutcome>> CancelPlanAsync(Draft draft)
+    {
+        if (draft.Origin!.PlanId is not { } planId)
+            return new WriteOutcome();
+        var cancelled = await api.Articles.CancelPlanAsync(draft.ArticleId!, planId);
+        return cancelled.Problem is { Status: not StatusCodes.Status404NotFound } refusal
+            ? refusal
+            : new WriteOutcome();
     }
 
     // The article has changed, so the rest is not cancelled with the request.
@@ -140,11 +169,8 @@ internal sealed class DraftPublisher(
         var before = check.Current;
         var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
         var notice = await RewordAsync(response.Notice, draft);
-        if (draft.Origin?.PlanId is { } replaced)
-        {
-            notice = ChangeReport.JoinNotices([notice, await mailer.ReplacePlanAsync(articleId, replaced, planId)]);
-            await api.Articles.CancelPlanAsync(articleId, replaced).OrNullIfMissingAsync();
-        }
+        if (planId is null && draft.Origin?.PlanId is { } replaced)
+            notice = ChangeReport.JoinNotices([notice, await mailer.SendNowAsync(articleId, replaced)]);
         if (draft.Origin?.ProposalId is { } proposal)
             notice = ChangeReport.JoinNotices([notice, await DropProposalAsync(articleId, proposal)]);
         var read = await api.Articles.FindWithContentAsync(articleId).OrNullIfUnavailableAsync();

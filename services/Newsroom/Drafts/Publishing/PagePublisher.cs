@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 
@@ -40,6 +41,8 @@ internal sealed class PagePublisher(
     {
         var request = CreateRequest(check.Patch) with { IsDraft = false, IsHidden = !order.IsInFooter };
         var saved = await api.Pages.SaveAsync(check.Page?.Id, request, check.Page?.Version ?? 0);
+        if (check.Page is null && saved.Problem?.Status == StatusCodes.Status409Conflict)
+            saved = await FindTwinAsync(request, check) is { } twin ? twin : saved;
         if (saved.Value is not { } page)
             return saved.Problem!;
         // The page has changed, so the rest is not cancelled with the request.
@@ -72,6 +75,19 @@ internal sealed class PagePublisher(
             PageId = page.Id,
             Url = page.Url,
         };
+    }
+
+    // An attempt whose response was lost has created the page, and the draft does not know it yet.
+    private async Task<StaticPageReport?> FindTwinAsync(PageRequest request, PublishCheck check)
+    {
+        var list = await api.Pages.ListAsync().RequireAsync();
+        var listed = list.Pages.FirstOrDefault(page =>
+            page is { IsFile: false, IsDraft: false, Version: 1 }
+            && page.Title == request.Title
+            && (request.Path is null || page.Path == request.Path)
+        );
+        var stored = listed is null ? null : await api.Pages.FindAsync(listed.Id).OrNullIfMissingAsync();
+        return stored?.Body == request.Body || stored?.Body == check.Preview?.Body ? stored : null;
     }
 
     // In a request, null keeps a field and an empty value clears it.
