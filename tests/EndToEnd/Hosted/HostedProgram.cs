@@ -3,7 +3,6 @@ using System.Reflection;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -44,8 +43,8 @@ internal sealed class HostedProgram(
     /// <summary>Stands for the <c>module.json</c> of a test's module.</summary>
     public ModuleManifest? AddedManifest { get; init; }
 
-    /// <summary>Runs before the program's own middleware, on all its ports.</summary>
-    public IStartupFilter? Filter { get; init; }
+    /// <summary>Changes the services of the program.</summary>
+    public Action<IServiceCollection>? ConfigureServices { get; init; }
 
     /// <summary>The services of the running program.</summary>
     public IServiceProvider Services => host!.Services;
@@ -127,8 +126,7 @@ internal sealed class HostedProgram(
         activity.Configure(Name, services);
         if (AddedManifest is not null)
             services.AddSingleton(AddedManifest);
-        if (Filter is not null)
-            services.AddSingleton(Filter);
+        ConfigureServices?.Invoke(services);
         services.AddSingleton<IHostLifetime, TestLifetime>();
         // Hundreds of people join the tests' newsrooms. Real processes keep the product's cost of a password.
         services.PostConfigure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1_000);
