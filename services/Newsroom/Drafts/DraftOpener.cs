@@ -113,7 +113,11 @@ internal sealed class DraftOpener(
         if (hasEdits && DraftRules.FindObstacle(draft, DraftState.Binned, actor) is { } obstacle)
             return new Problem(text[obstacle], StatusCodes.Status403Forbidden);
         if (hasEdits)
-            await store.AddAsync(DraftRules.Move(CopyText(draft), DraftState.Binned, actor, time.Now()), cancellation);
+        {
+            var copy = DraftRules.Move(CopyText(draft), DraftState.Binned, actor, time.Now());
+            if (await store.AddAsync(copy, cancellation) is { Ok: false } refusal)
+                return refusal;
+        }
         var json = DraftArticle.Serialize(other.Value!);
         var loaded = await store.AppendAsync(
             draft,

@@ -143,11 +143,12 @@ internal sealed class DraftWorkflow(
                 ? Check(draft, DraftState.Binned)
                 : new Problem(text["draft.error.notInBin"], StatusCodes.Status409Conflict)
         );
-        if (binned.Ok)
-            await store.RemoveAsync(id, cancellation);
-        await RecordAsync(binned, "draft.deleted");
+        if (binned.Value is not { } deleted)
+            return binned;
+        await store.RemoveAsync(id, cancellation);
+        await audit.RecordAsync(actor, "draft.deleted", deleted.Headline, deleted.GetUrl());
         // Nothing else would tell an erasure of the article that these entries have its headline.
-        if (binned.Value is { ArticleId: { } articleId } deleted)
+        if (deleted.ArticleId is { } articleId)
             await audit.MoveAsync(deleted.GetUrl(), $"/newsroom/articles/{articleId}");
         return binned;
     }

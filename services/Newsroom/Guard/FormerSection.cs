@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 
 namespace Broadsheet.Newsroom.Guard;
@@ -15,7 +16,14 @@ internal sealed class FormerSection(RenderingServiceClient rendering)
             return null;
         var url =
             new PathString("/" + ReservedPaths.GetSectionSegment(ReservedPaths.Newsroom)) + rest + request.QueryString;
+        try
+        {
+            return await rendering.HasPageAsync(url, request.HttpContext.RequestAborted) ? url : null;
+        }
         // People must be able to sign in while Rendering is down.
-        return await rendering.HasPageAsync(url, request.HttpContext.RequestAborted) ? url : null;
+        catch (OutageException)
+        {
+            return null;
+        }
     }
 }

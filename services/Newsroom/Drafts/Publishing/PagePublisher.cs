@@ -68,9 +68,15 @@ internal sealed class PagePublisher(
             CancellationToken.None
         );
         if (recorded.Ok)
-            await pages.RefreshAsync(recorded.Value, page, CancellationToken.None);
+            recorded = await pages.RefreshAsync(recorded.Value, page, CancellationToken.None);
         await audit.RecordAsync(actor, "page.published", page.Title, draft.GetUrl());
-        return new PublishReport(null, page.Title, "published", null, ChangeReport.JoinNotices(page.Changes ?? []))
+        return new PublishReport(
+            null,
+            page.Title,
+            "published",
+            null,
+            ChangeReport.JoinNotices([recorded.Problem?.Detail, .. page.Changes ?? []])
+        )
         {
             PageId = page.Id,
             Url = page.Url,

@@ -37,6 +37,7 @@ internal sealed class QuickFixes(
             if (draft.Origin is { ReviewTag: null } origin && origin.Article != draft.Article)
             {
                 var (json, rebased) = DraftMerge.Rebase(draft.Article, origin, fixedArticle.Article!);
+#pragma warning disable BS0001 // The refusal means that somebody is typing.
                 await store.AppendAsync(
                     draft,
                     null,
@@ -49,6 +50,7 @@ internal sealed class QuickFixes(
                             },
                     CancellationToken.None
                 );
+#pragma warning restore BS0001
             }
     }
 
