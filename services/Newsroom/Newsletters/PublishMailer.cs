@@ -17,7 +17,6 @@ internal sealed class PublishMailer(
     AuditLog audit,
     Actor actor,
     UiText text,
-    IConfiguration configuration,
     IOptions<SiteOptions> site
 )
 {
@@ -43,15 +42,5 @@ internal sealed class PublishMailer(
             return text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail];
         await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");
         return text["newsletters.alsoSent", name];
-    }
-
-    /// <summary>Sends the mail of a scheduled change that was published early. Returns a warning if that fails.</summary>
-    public async Task<string?> SendNowAsync(string articleId, string plan)
-    {
-        if (!configuration.HasAudience() || site.Value.Newsletters is [])
-            return null;
-        return await audience.ReplacePlanAsync(articleId, plan, successor: null).CatchOutageAsync() is null
-            ? null
-            : text["newsletters.notMoved"];
     }
 }

@@ -169,8 +169,6 @@ internal sealed class DraftPublisher(
         var before = check.Current;
         var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
         var notice = await RewordAsync(response.Notice, draft);
-        if (planId is null && draft.Origin?.PlanId is { } replaced)
-            notice = ChangeReport.JoinNotices([notice, await mailer.SendNowAsync(articleId, replaced)]);
         if (draft.Origin?.ProposalId is { } proposal)
             notice = ChangeReport.JoinNotices([notice, await DropProposalAsync(articleId, proposal)]);
         var read = await api.Articles.FindWithContentAsync(articleId).OrNullIfUnavailableAsync();
