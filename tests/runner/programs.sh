@@ -27,7 +27,7 @@ build_tests() {
 # Real processes start about a hundred times, so they are compiled ahead, as in the container image. The separate
 # restore allows publishing without another build.
 compile_programs_ahead() {
-  local publication=(deploy/AllInOne --use-current-runtime -p:PublishReadyToRun=true -v quiet)
+  local publication=(deploy/AllInOne --use-current-runtime -p:PublishReadyToRun=true -p:RunAnalyzers=false -v quiet)
   local folder=$PWD/tests/out/programs fingerprint
   fingerprint=$(find "deploy/AllInOne/bin/$configuration/net10.0" -type f -exec cksum {} + | sort)
   if [ "$(cat "$folder/build.txt" 2>/dev/null)" != "$fingerprint" ]; then
