@@ -10,6 +10,7 @@ internal static class ArticleEdits
     public static Result<StoredArticle> Apply(StoredArticle current, ArticleEdit edit, DateTimeOffset now)
     {
         var planId = ChoosePlanId(current, edit.Replaces, now);
+        var hasReplaced = current.Plans.Any(plan => plan.Id == edit.Replaces);
         current = ArticleSchedule.RemovePlan(current, edit.Replaces);
         var named = edit.Fields ?? [.. ArticleMerge.FindChanges(current.Article, edit.Article), ArticleMerge.Embargo];
         var embargo = named.Contains(ArticleMerge.Embargo) ? edit.Article.Embargo : current.Article.Embargo;
@@ -41,6 +42,9 @@ internal static class ArticleEdits
             if (change.Fields.Count > 0)
                 return ArticleSchedule.AddPlan(current, change with { Time = embargo.Value });
         }
+        // Mail that waits for a plan goes out with the change that takes its place.
+        if (hasReplaced)
+            current = ArticleSchedule.MarkApplied(current, edit.Replaces!);
         var next = ApplyChange(current, change, now);
         return embargo == current.Article.Embargo
             ? next

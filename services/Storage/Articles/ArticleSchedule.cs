@@ -184,10 +184,7 @@ internal static class ArticleSchedule
             plan.From.Notes.Any(note.IsSameAs) ? note : note with { Time = plan.Time }
         );
         return ArticleEdits.ApplyChange(
-            RemovePlan(current, plan.Id) with
-            {
-                AppliedPlans = [.. current.AppliedPlans?.TakeLast(MaxPlans) ?? [], plan.Id],
-            },
+            MarkApplied(RemovePlan(current, plan.Id), plan.Id),
             plan with
             {
                 To = plan.To with { Notes = [.. notes] },
@@ -195,6 +192,13 @@ internal static class ArticleSchedule
             now
         );
     }
+
+    /// <summary>Notes that a plan's change was made, see <see cref="StoredArticle.AppliedPlans"/>.</summary>
+    public static StoredArticle MarkApplied(StoredArticle current, string id) =>
+        current with
+        {
+            AppliedPlans = [.. current.AppliedPlans?.TakeLast(MaxPlans) ?? [], id],
+        };
 
     private static string? FindTakeover(StoredArticle current, PlannedChange plan) =>
         current.IsKeptByDesk && !plan.IsDesk ? "The desk took the article over from its source." : null;
