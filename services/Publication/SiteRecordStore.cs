@@ -118,6 +118,14 @@ internal sealed partial class SiteRecordStore(
         }
     }
 
+    /// <summary>Changes a record whatever its version, for a change that cannot make it too large.</summary>
+    public async Task UpdateAsync<T>(string kind, string key, Func<T?, T?> change, CancellationToken cancellation)
+        where T : class
+    {
+        if (await ChangeAsync(kind, key, change, version: null, cancellation) is { Problem: { } problem })
+            throw new InvalidOperationException(problem.Detail);
+    }
+
     /// <summary>Adds the values whose keys were never used, and returns their number.</summary>
     public async Task<int> AddMissingAsync<T>(
         string kind,

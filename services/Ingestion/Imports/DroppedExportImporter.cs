@@ -80,7 +80,9 @@ internal sealed partial class DroppedExportImporter(
         catch
         {
             // The file is still there, and gets another job.
+#pragma warning disable BS0001 // An import that has ended needs no cancelling.
             await imports.CancelAsync(id, CancellationToken.None);
+#pragma warning restore BS0001
             throw;
         }
         if ((await imports.StartAsync(id, null, stopping)).Problem is { } refusal)
@@ -126,7 +128,9 @@ internal sealed partial class DroppedExportImporter(
                 if (folder.Find(needed) is { } path)
                 {
                     await using var content = File.OpenRead(path);
+#pragma warning disable BS0001 // The import's report lists each file that it lacks.
                     await imports.AddFileAsync(id, needed.Id, content, stopping);
+#pragma warning restore BS0001
                 }
             after = page?.Next;
         }

@@ -98,8 +98,9 @@ internal static class ExportFile
                 503
             ).WithCode("incomplete");
         file.Position = 0;
-        // If this fails, the upload expires.
+#pragma warning disable BS0001 // If this fails, the upload expires.
         _ = await uploads.DeleteAsync(id, cancellation).CatchOutageAsync();
+#pragma warning restore BS0001
         return null;
     }
 

@@ -47,7 +47,8 @@ internal sealed class ExportIntake(
         if (await reading is { } problem)
             return problem;
         var ids = await ListArticlesAsync(job.Id);
-        await imports.StartAsync(job.Id, null, CancellationToken.None);
+        if (await imports.StartAsync(job.Id, null, CancellationToken.None) is { Problem: { } refusal })
+            return refusal;
         var status = await imports.WaitAsync(job.Id, MaxWait - time.GetElapsedTime(started), cancellation);
         var items = await reviews.ListAsync(new(ReviewItem.ById.In(ids)), cancellation);
         var held = items

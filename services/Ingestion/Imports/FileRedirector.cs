@@ -110,6 +110,6 @@ internal sealed class FileRedirector(
         return item;
 
         Task ChangeRuleAsync(string key, Func<RedirectRule?, RedirectRule?> change) =>
-            records.ChangeAsync(SiteRecordKinds.Redirect, key, change, null, cancellation);
+            records.UpdateAsync(SiteRecordKinds.Redirect, key, change, cancellation);
     }
 }

@@ -78,7 +78,9 @@ internal sealed partial class ImportWorker(
         {
             await jobs.SetAsync(job, lifetime.ApplicationStopping);
             var reading = Task.Run(() => ReadAsync(job, file, complete));
+#pragma warning disable BS0001 // The caller gets the outcome.
             work[id] = reading;
+#pragma warning restore BS0001
             return (job, reading);
         }
         catch

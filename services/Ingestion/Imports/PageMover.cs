@@ -41,15 +41,15 @@ internal sealed class PageMover(
 
     public async Task MoveAsync(PageMove move, CancellationToken cancellation)
     {
-        // If it fails, the page stays, and the report lists the old URL that it hides.
+#pragma warning disable BS0001 // If it fails, the page stays, and the report lists the old URL that it hides.
         await editor.SaveAsync(PageKeys.ToId(move.From), new() { Path = move.To }, null, null, cancellation);
+#pragma warning restore BS0001
         if ((await records.FindAsync(SiteRecordKinds.Page, move.To, cancellation))?.Json is null)
             return;
-        await records.ChangeAsync<RedirectRule>(
+        await records.UpdateAsync<RedirectRule>(
             SiteRecordKinds.Redirect,
             ToUrlKey(move.From),
             rule => rule?.To == StaticPage.GetUrl(move.To) ? HandOver(rule) : rule,
-            null,
             cancellation
         );
         await imported.ChangeAsync(move.Id, page => page with { Path = move.To }, cancellation);

@@ -38,12 +38,16 @@ internal sealed class IntakeWarmUp(
         using var registration = host.ApplicationStarted.Register(started.SetResult);
         await started.Task.WaitAsync(stopping);
         await Task.Delay(After, time, stopping);
+#pragma warning disable BS0001 // Only the compilation counts.
         _ = SavedTextReader
             .Read(Page)
             .Then(draft => PendingArticleFactory.Create(draft, site.Value, options.Value, time.Now()));
+#pragma warning restore BS0001
+#pragma warning disable BS0001 // Only the compilation counts.
         _ = HtmlPageReader.Read(
             "<html><body><article><h1>First</h1><p>It goes faster the second time, and it did.</p></article></body></html>",
             address: null
         );
+#pragma warning restore BS0001
     }
 }

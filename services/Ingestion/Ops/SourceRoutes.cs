@@ -77,8 +77,9 @@ internal static class SourceRoutes
         var added = await sources.AddAsync(ReadSettings(request), request.Aborted);
         if (!added.Ok)
             return await ListAsync(request, sources, added.Problem, refills: true);
-        // The source is polled first, so that its page shows the first articles or the error.
+#pragma warning disable BS0001 // The source is polled first, so that its page shows the first articles or the error.
         await sources.PollAsync(added.Value.Id, request.Aborted);
+#pragma warning restore BS0001
         return request.Finish($"sources/{added.Value.Id}", "source.added", added.Value.Name);
     }
 

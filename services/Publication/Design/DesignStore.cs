@@ -35,7 +35,7 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
                 409
             ).WithCode("limitReached", ("count", MaxThemes));
         await Parallel.ForEachAsync(package.Files, cancellation, async (file, stopping) =>
-            await AddAsync(SiteRecordKinds.File, version.Files[file.Key], file.Value, stopping)
+            await AddFileAsync(version.Files[file.Key], file.Value, stopping)
         );
         var stored = await AddAsync(SiteRecordKinds.Theme, version.Id, version, cancellation);
         return stored.Then<ThemeVersion>(record => record.Read<ThemeVersion>()! with { Warnings = warnings });
@@ -68,10 +68,10 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
 
     public async Task DeleteThemeAsync(ThemeVersion version)
     {
-        await records.ChangeAsync<ThemeVersion>(SiteRecordKinds.Theme, version.Id, _ => null, null, default);
+        await records.UpdateAsync<ThemeVersion>(SiteRecordKinds.Theme, version.Id, _ => null, default);
         var needed = (await ListUploadsAsync(default)).SelectMany(other => other.Files.Values);
         foreach (var hash in version.Files.Values.Except(needed))
-            await records.ChangeAsync<byte[]>(SiteRecordKinds.File, hash, _ => null, null, default);
+            await records.UpdateAsync<byte[]>(SiteRecordKinds.File, hash, _ => null, default);
     }
 
     public async Task<Result<UploadedFont>> AddFontAsync(byte[] content, CancellationToken cancellation)
@@ -82,9 +82,8 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
                 415
             ).WithCode("font.format");
         var font = new UploadedFont($"{ThemePackage.Hash(content)}.{extension}", content.Length);
-        await AddAsync(SiteRecordKinds.File, font.Id, content, cancellation);
-        await AddAsync(SiteRecordKinds.Font, font.Id, font, cancellation);
-        return font;
+        await AddFileAsync(font.Id, content, cancellation);
+        return (await AddAsync(SiteRecordKinds.Font, font.Id, font, cancellation)).Then<UploadedFont>(_ => font);
     }
 
     public async Task<bool> HasFontAsync(string id, CancellationToken cancellation) =>
@@ -97,6 +96,9 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
         (await records.ListAsync(SiteRecordKinds.Theme, "", int.MaxValue, cancellation))
             .Select(record => record.Read<ThemeVersion>()!)
             .OrderByDescending(version => version.UploadedAt);
+
+    private Task AddFileAsync(string key, byte[] content, CancellationToken cancellation) =>
+        records.UpdateAsync<byte[]>(SiteRecordKinds.File, key, known => known ?? content, cancellation);
 
     private Task<Result<SiteRecord>> AddAsync<T>(string kind, string key, T value, CancellationToken cancellation)
         where T : class => records.ChangeAsync<T>(kind, key, known => known ?? value, null, cancellation);

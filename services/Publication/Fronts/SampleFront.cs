@@ -82,6 +82,7 @@ internal sealed class SampleFront(DocumentCollection<FrontDocument> documents, F
         if (front.Version == 1)
             await store.RemoveAsync(Id);
         else
+#pragma warning disable BS0001 // A front that somebody has changed meanwhile stays as it is.
             await store.ChangeAsync(
                 Id,
                 front.Version,
@@ -89,5 +90,6 @@ internal sealed class SampleFront(DocumentCollection<FrontDocument> documents, F
                 known => known.RewriteBlocks(_ => null),
                 cancellation
             );
+#pragma warning restore BS0001
     }
 }

@@ -77,7 +77,7 @@ internal static class LanguagesApi
                 "No translation was uploaded for this language.",
                 StatusCodes.Status404NotFound
             ).ToHttpResult();
-        await store.ChangeAsync<LanguagePack>(Kind, language, _ => null, null, cancellation);
+        await store.UpdateAsync<LanguagePack>(Kind, language, _ => null, cancellation);
         return Results.NoContent();
     }
 

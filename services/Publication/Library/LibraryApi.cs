@@ -108,11 +108,10 @@ internal static class LibraryApi
         if (!edited.Ok)
             return edited.Problem.ToHttpResult();
         if (patch.ChangesRule())
-            await store.ChangeAsync<PictureRule>(
+            await store.UpdateAsync<PictureRule>(
                 SiteRecordKinds.Picture,
                 id,
                 rule => patch.ApplyTo(rule, edited.Value.Focus),
-                null,
                 CancellationToken.None
             );
         return Respond(request, await FindAsync(id, request, library));

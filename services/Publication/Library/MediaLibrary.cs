@@ -155,23 +155,21 @@ internal sealed class MediaLibrary(
     {
         foreach (var row in await FindRecordsAsync(id, cancellation))
             if (row.Kind == SiteRecordKinds.Page)
-                await store.ChangeAsync<StaticPage>(
+                await store.UpdateAsync<StaticPage>(
                     row.Kind,
                     row.ToRecord().Key,
                     page => RemovePicture(page, id),
-                    null,
                     cancellation
                 );
             else if (row.Kind == SiteRecordKinds.Sponsor)
-                await store.ChangeAsync<Sponsor>(
+                await store.UpdateAsync<Sponsor>(
                     row.Kind,
                     row.ToRecord().Key,
                     sponsor => sponsor?.Picture?.MediaId == id ? sponsor with { Picture = null } : sponsor,
-                    null,
                     cancellation
                 );
         await catalog.RemoveAsync(id, cancellation);
-        await store.ChangeAsync<PictureRule>(SiteRecordKinds.Picture, id, _ => null, null, cancellation);
+        await store.UpdateAsync<PictureRule>(SiteRecordKinds.Picture, id, _ => null, cancellation);
     }
 
     private static StaticPage? RemovePicture(StaticPage? page, string id) =>

@@ -88,11 +88,10 @@ internal sealed class PageImporter(
         }
         // The old site may have translated the page since the last import.
         else if (!isDryRun && group is not null && page.TranslationGroup != group)
-            await store.ChangeAsync<StaticPage>(
+            await store.UpdateAsync<StaticPage>(
                 SiteRecordKinds.Page,
                 key,
                 known => known is null ? null : known with { TranslationGroup = group },
-                null,
                 cancellation
             );
         // Also for a known page: the run that added it may have ended here.

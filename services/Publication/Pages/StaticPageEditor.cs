@@ -83,7 +83,9 @@ internal sealed class StaticPageEditor(
             && await RetireAsync(old, isHiddenRename ? null : key, changes) is { } conflict
         )
         {
+#pragma warning disable BS0001 // A page that somebody has changed meanwhile stays.
             await store.ChangeAsync<StaticPage>(Kind, key, _ => null, saved.Value.Version, CancellationToken.None);
+#pragma warning restore BS0001
             return conflict;
         }
         if (old is not null && key != old.Key)
@@ -133,11 +135,10 @@ internal sealed class StaticPageEditor(
         if (ids.Except(known).ToList() is [var unknown, ..])
             return new($"ids: there is no page {unknown}, or it is a Markdown file. Those come first, by name.", 409);
         foreach (var (place, id) in ids.Union(known).Index())
-            await store.ChangeAsync<StaticPage>(
+            await store.UpdateAsync<StaticPage>(
                 Kind,
                 PageKeys.FromId(id),
                 page => page is null || page.Order == place ? page : page with { Order = place },
-                null,
                 cancellation
             );
         return null;
@@ -165,11 +166,10 @@ internal sealed class StaticPageEditor(
         if (record?.Read<LegalSettings>()?.HasPage(oldId) != true)
             return;
         var target = isFile ? StaticPage.GetUrl(newKey) : PageKeys.ToId(newKey);
-        await store.ChangeAsync<LegalSettings>(
+        await store.UpdateAsync<LegalSettings>(
             record.Kind,
             record.Key,
             settings => settings?.ReplacePage(oldId, target),
-            null,
             CancellationToken.None
         );
     }

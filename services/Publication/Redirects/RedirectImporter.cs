@@ -128,11 +128,10 @@ internal sealed class RedirectImporter(
         }
 
         Task OverwriteAsync(KeyValuePair<string, RedirectRule> rule) =>
-            store.ChangeAsync<RedirectRule>(
+            store.UpdateAsync<RedirectRule>(
                 KeyedRule.GetKind(rule.Key),
                 rule.Key,
                 stored => stored == rule.Value ? stored : rule.Value,
-                null,
                 cancellation
             );
     }

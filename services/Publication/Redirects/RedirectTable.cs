@@ -119,16 +119,15 @@ internal sealed class RedirectTable(
             async () =>
             {
                 RedirectRule? removed = null;
-                await store.ChangeAsync<RedirectRule>(Kind, FormerUrl.ToKey(toUrl)!, Remove, null, cancellation);
-                await store.ChangeAsync<RedirectRule>(
+                await store.UpdateAsync<RedirectRule>(Kind, FormerUrl.ToKey(toUrl)!, Remove, cancellation);
+                await store.UpdateAsync<RedirectRule>(
                     Kind,
                     FormerUrl.ToKey(fromUrl)!,
                     _ => new(toUrl, StatusCodes.Status301MovedPermanently),
-                    null,
                     cancellation
                 );
                 foreach (var record in await store.SearchAsync(Kind, $"\"{fromUrl}\"", cancellation))
-                    await store.ChangeAsync<RedirectRule>(Kind, record.Key, Follow, null, cancellation);
+                    await store.UpdateAsync<RedirectRule>(Kind, record.Key, Follow, cancellation);
                 return removed?.To;
 
                 RedirectRule? Follow(RedirectRule? rule) => rule?.To == fromUrl ? rule with { To = toUrl } : rule;
@@ -190,7 +189,7 @@ internal sealed class RedirectTable(
             cancellation
         );
         if (saved.Ok && old is not null && key != old.Key)
-            await store.ChangeAsync<RedirectRule>(old.Kind, old.Key, _ => null, null, CancellationToken.None);
+            await store.UpdateAsync<RedirectRule>(old.Kind, old.Key, _ => null, CancellationToken.None);
         return saved;
     }
 

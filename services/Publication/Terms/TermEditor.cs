@@ -241,7 +241,9 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
     private async Task PlaceAsync(TermSet set, TermEntry entry, int position)
     {
         foreach (var place in TermOrder.Place(set, entry, position).ToList())
+#pragma warning disable BS0001 // Without a version, a new position is never refused.
             await WriteAsync(set, place.Entry, record => record with { Position = place.Position }, 0);
+#pragma warning restore BS0001
     }
 
     private async Task<Problem?> WriteAsync(TermSet set, TermEntry entry, Func<Term, Term?> change, int version)

@@ -115,11 +115,10 @@ internal sealed class TermMover(
             return;
         // A limit does not follow a merge, so it gets a path that no section can have.
         var reuse = new ReusedSection(key, former.IsMerged ? key + "~merged" : SectionLimit.ToPath(target), time.Now());
-        await store.ChangeAsync<ReusedSection>(
+        await store.UpdateAsync<ReusedSection>(
             SiteRecordKinds.ReusedSection,
             $"{key}/{known.Stamp}",
             earlier => earlier ?? reuse,
-            null,
             CancellationToken.None
         );
     }
@@ -128,7 +127,7 @@ internal sealed class TermMover(
     {
         if (record?.MovedTo is null)
             await NoteReuseAsync(kind, key);
-        await store.ChangeAsync<Term>(kind, key, _ => record, null, CancellationToken.None);
+        await store.UpdateAsync<Term>(kind, key, _ => record, CancellationToken.None);
     }
 
     // This process's replica may lack what another has just written.

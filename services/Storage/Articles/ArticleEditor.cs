@@ -98,6 +98,13 @@ internal sealed partial class ArticleEditor(
         }
     }
 
+    /// <summary>Executes one of Storage's own commands. An article that refuses it is skipped.</summary>
+    public async Task ExecuteOrSkipAsync(string id, ArticleCommand command, CancellationToken cancellation)
+    {
+        if (await ExecuteAsync(id, command, cancellation) is { Problem: { } refusal })
+            Log.Skipped(logger, id, refusal.Detail);
+    }
+
     /// <summary>Makes all changes of an article whose time has come, and returns it.</summary>
     /// <param name="stored">The article.</param>
     /// <param name="clearUntil">See <see cref="ArticleCommand.ApplyDue.ClearUntil"/>.</param>
@@ -171,7 +178,7 @@ internal sealed partial class ArticleEditor(
     {
         var translations = await ListTranslationsAsync(follow.OriginalId, cancellation);
         var others = translations.Where(translation => translation.Id != follow.RootId);
-        await Task.WhenAll(others.Select(translation => ExecuteAsync(translation.Id, follow, cancellation)));
+        await Task.WhenAll(others.Select(translation => ExecuteOrSkipAsync(translation.Id, follow, cancellation)));
     }
 
     private Task<IReadOnlyList<StoredArticle>> ListTranslationsAsync(string id, CancellationToken cancellation)
@@ -236,6 +243,9 @@ internal sealed partial class ArticleEditor(
             Message = "Refused a change of article {Id} beyond its key's sections"
         )]
         public static partial void BeyondSections(ILogger logger, string id);
+
+        [LoggerMessage(Level = LogLevel.Information, Message = "Left article {Id} as it is: {Reason}")]
+        public static partial void Skipped(ILogger logger, string id, string reason);
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "Stopped plan {Plan} of article {Id}: {Reason}")]
         public static partial void PlanStopped(ILogger logger, string plan, string id, string? reason);

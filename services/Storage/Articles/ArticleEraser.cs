@@ -60,6 +60,7 @@ internal sealed class ArticleEraser(
     public async Task RestoreAsync(string id, StoredArticle? killed, CancellationToken cancellation)
     {
         var used = await ListMediaAsync(id, cancellation);
+#pragma warning disable BS0001 // A restored erasure holds for any version and state.
         await EraseAsync(
             new(id, used)
             {
@@ -70,6 +71,7 @@ internal sealed class ArticleEraser(
             killed is null ? [] : [.. used, .. killed.ErasedMedia ?? []],
             cancellation
         );
+#pragma warning restore BS0001
     }
 
     /// <summary>Deletes an old item of a source. Status 409: it has a reason to stay.</summary>
@@ -96,7 +98,11 @@ internal sealed class ArticleEraser(
                 left.Add(mediumId);
 
         if (current?.Article.IsExpired() != true)
-            await editor.ExecuteAsync(id, new ArticleCommand.Erase(id, left) { RestoredExpiry = item }, cancellation);
+            await editor.ExecuteOrSkipAsync(
+                id,
+                new ArticleCommand.Erase(id, left) { RestoredExpiry = item },
+                cancellation
+            );
         else if (left.Count > 0)
             await store.SaveAsync(
                 current with

@@ -83,7 +83,7 @@ internal sealed partial class EditionMover(
                     && !ReferenceEquals(moved, stored)
                 )
                 .ToList();
-            await Task.WhenAll(misplaced.Select(stored => editor.ExecuteAsync(stored.Id, command, stopping)));
+            await Task.WhenAll(misplaced.Select(stored => editor.ExecuteOrSkipAsync(stored.Id, command, stopping)));
             (position, count) = (position with { StoredAt = last.StoredAt, Id = last.Id }, count + misplaced.Count);
         }
         return count;

@@ -86,7 +86,7 @@ internal sealed class ExecuteOrder(
                 is { Count: > 0 } displaced
         )
             foreach (var stored in displaced)
-                await editor.ExecuteAsync(
+                await editor.ExecuteOrSkipAsync(
                     stored.Id,
                     new ArticleCommand.DisplacePin(stored.Article.Pin!.Value),
                     cancellation

@@ -53,12 +53,14 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
             if (next.Post.IsPinned && current is not { Post.IsPinned: true })
                 foreach (var other in await posts.FindPinnedAsync(article.Id, cancellation))
                     if (other.Id != postId)
+#pragma warning disable BS0001 // A post that was withdrawn meanwhile has lost its pin.
                         await ChangeAsync(
                             article.Id,
                             other.Id,
                             new LivePostEdit { IsPinned = false, By = edit.By },
                             cancellation
                         );
+#pragma warning restore BS0001
             return next.Post;
         }
     }

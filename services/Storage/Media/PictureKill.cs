@@ -94,6 +94,7 @@ internal static class PictureKill
                 changed.Add(article.Id);
         }
         foreach (var stored in await posts.FindByMediumAsync(id, cancellation))
+#pragma warning disable BS0001 // A post that was withdrawn meanwhile shows no picture.
             await postEditor.ChangeAsync(
                 stored.Post.ArticleId,
                 stored.Id,
@@ -104,6 +105,7 @@ internal static class PictureKill
                 },
                 cancellation
             );
+#pragma warning restore BS0001
         try
         {
             await media.DeleteRemoteAsync(id, cancellation);

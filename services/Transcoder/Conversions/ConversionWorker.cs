@@ -102,7 +102,10 @@ internal sealed class ConversionWorker(
         return null;
     }
 
-    // If this fails, the lease ends by itself, and the next attempt finds the stored results.
-    private async Task FinishAsync(ConversionClaim claim, ConversionOutcome outcome) =>
-        _ = await storage.FinishAsync(claim, outcome, CancellationToken.None).CatchOutageAsync();
+    private async Task FinishAsync(ConversionClaim claim, ConversionOutcome outcome)
+    {
+#pragma warning disable BS0001 // If this fails, the lease ends, and the next attempt finds the stored results.
+        await storage.FinishAsync(claim, outcome, CancellationToken.None).CatchOutageAsync();
+#pragma warning restore BS0001
+    }
 }

@@ -30,7 +30,7 @@ internal sealed class RecordingFollower(
     {
         var playback = await playbacks.FindAsync(id, cancellation);
         foreach (var stored in await articles.FindByMediumAsync(id, cancellation))
-            await editor.ExecuteAsync(stored.Id, new ArticleCommand.FollowRecording(id, playback), cancellation);
+            await editor.ExecuteOrSkipAsync(stored.Id, new ArticleCommand.FollowRecording(id, playback), cancellation);
     }
 
     public override async Task RunAsync(CancellationToken stopping)
