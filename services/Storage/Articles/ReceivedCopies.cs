@@ -157,8 +157,6 @@ internal static class ReceivedCopies
         updated = updated with { Newest = copy, Names = CopyRules.MergeNames(current.Names, article.Names) };
         if (isWithdrawal)
             return Withdraw(updated, copy, isDesk);
-        if (article.RestrictedTo is not null)
-            updated = updated with { ReadersStated = received.ReceivedAt };
 
         var expires = isDesk ? current.Article.Expires : article.Expires;
         var content = ReplaceContent(current, article) with { Expires = expires };
@@ -182,6 +180,7 @@ internal static class ReceivedCopies
         ) with
         {
             Rank = SourceRank.FromCopy(received).Kept,
+            ReadersStated = article.RestrictedTo is null ? current.ReadersStated : received.ReceivedAt,
         };
         return ShowContent(
             CopyRules.SplitUnrelatedCopies(updated, current.Article, content),

@@ -36,6 +36,7 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
                 TranslationOf = original is null ? null : new OriginalLink { Id = original.Id, Version = 1 },
             }
         );
+        hasPlans |= mayBePlan;
         if (restrictedTo is [])
             isRestricted = false;
         else if (restrictedTo is not null && !mayBePlan)

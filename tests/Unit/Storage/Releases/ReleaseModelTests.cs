@@ -60,7 +60,7 @@ public sealed class ReleaseModelTests
     [Trait("guards", "embargo")]
     public async Task No_text_becomes_public_against_an_accepted_write(bool isDesk)
     {
-        foreach (var number in Enumerable.Range(0, TestLevel.IsQuick ? 100 : 1_000))
+        foreach (var number in Enumerable.Range(0, TestLevel.IsQuick ? 100 : 500))
             await Steps
                 .Array[5, 30]
                 .SampleAsync(

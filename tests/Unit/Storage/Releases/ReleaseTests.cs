@@ -167,6 +167,20 @@ public sealed class ReleaseTests : IDisposable
     }
 
     [Fact]
+    public async Task A_restriction_acts_although_a_copy_under_embargo_has_overtaken_it()
+    {
+        await StoreAsync(Story, null);
+        site.Accept(Story, article => article with { RestrictedTo = ["paid"] });
+        await site.DeliverAsync(
+            site.Accept(Story, article => article with { RestrictedTo = ["paid"], Embargo = Later })
+        );
+
+        await site.SettleAsync();
+
+        Assert.Equal(["paid"], (await ReadAsync(Story)).Article.RestrictedTo);
+    }
+
+    [Fact]
     public async Task One_edit_replaces_a_plan_and_repeating_it_makes_no_second_one()
     {
         await StoreAsync(Story, null);
