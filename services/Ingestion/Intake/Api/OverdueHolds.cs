@@ -37,7 +37,9 @@ internal sealed class OverdueHolds(DocumentCollection<ReviewItem> reviews, Embar
     private static DocumentQuery<ReviewItem> SelectDue(DateTimeOffset until) =>
         new(ReviewItem.ByHoldDue.AtMost(until)) { OrderBy = ReviewItem.ByHoldDue, Limit = BatchSize };
 
-    private async Task FinishAsync(ReviewItem item, CancellationToken stopping)
+    /// <summary>Extends the embargo for an item, and returns the item as it is then.</summary>
+    /// <exception cref="OutageException">Storage still does not answer.</exception>
+    public async Task<ReviewItem?> FinishAsync(ReviewItem item, CancellationToken stopping)
     {
         var (update, end) = item.AwaitsHold ? await hold.PostponeAsync(item.Pending!, stopping) : (item.Pending, null);
         var from = end is null || end == EmbargoHold.UntilDecided ? item.PostponedFrom : end;
@@ -57,5 +59,6 @@ internal sealed class OverdueHolds(DocumentCollection<ReviewItem> reviews, Embar
         // Somebody has rejected the update meanwhile, without knowing of the postponement.
         if (end is not null && finished is { State: ReviewItem.Rejected, IsSuperseded: false })
             await hold.RestoreAsync(update!, from ?? end.Value, stopping);
+        return finished;
     }
 }

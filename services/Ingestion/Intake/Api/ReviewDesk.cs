@@ -15,6 +15,7 @@ internal sealed partial class ReviewDesk(
     ChangeLog changes,
     ArticlePreviewer previewer,
     EmbargoHold hold,
+    OverdueHolds overdueHolds,
     ReviewEditor editor,
     TranslationReview translations,
     TimeProvider time,
@@ -164,6 +165,9 @@ internal sealed partial class ReviewDesk(
     )
     {
         var found = Check(await reviews.FindAsync(id, cancellation), id, request, sections);
+        // A later time in the update's own embargo field outlasts its rejection.
+        if (found.Value is { AwaitsHold: true } unheld)
+            found = Check(await overdueHolds.FinishAsync(unheld, cancellation), id, request, sections);
         if (!found.Ok)
             return found.Problem;
         if (request.Time is not null)

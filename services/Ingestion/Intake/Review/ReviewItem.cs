@@ -19,11 +19,12 @@ internal sealed record ReviewItem : ExtensibleRecord, IDocument
     public const string Released = "released";
     public const string Rejected = ArticleStates.Rejected;
 
-    public static readonly DocumentSchema<ReviewItem> Schema = new(
-        "reviews",
-        [ByState, BySince, ByReleaseAt, ByHoldDue]
-    )
+    public static readonly DocumentSchema<ReviewItem> Schema = new("reviews", [ByState, BySince, ByReleaseAt])
     {
+        AddedIndexes =
+        [
+            [ByHoldDue],
+        ],
         Holds = HeldData.Article | HeldData.Picture,
     };
 
