@@ -77,8 +77,11 @@ internal sealed class DraftWorkflow(
             return read;
         if (version is not null && version != read.Value.Version)
             return new Problem(text["draft.error.outdated"], StatusCodes.Status412PreconditionFailed);
-        // As in the article API, only an explicit request lifts a paywall.
-        article.TryAdd("restrictedTo", DraftArticle.Parse(read.Value.Article)["restrictedTo"]?.DeepClone());
+        // As in the article API, only an explicit request lifts a paywall or frees a translation from its original.
+        var before = DraftArticle.Parse(read.Value.Article);
+        article.TryAdd("restrictedTo", before["restrictedTo"]?.DeepClone());
+        if (before["translationOf"] is { } original)
+            article.TryAdd("translationOf", original.DeepClone());
         var json = DraftArticle.Serialize(article);
         var replaced = await store.AppendAsync(
             read.Value,

@@ -207,6 +207,24 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
         Assert.Contains($"cy, {key}:", reply["detail"]);
     }
 
+    [Fact]
+    public async Task Replacing_the_text_of_a_translation_keeps_it_waiting_for_its_original()
+    {
+        await story.PostAsync(new { embargo = site.Now.AddDays(1) });
+        var draft = await TestDraft.CreateAsync(site, Order("es"));
+        var text = new
+        {
+            headline = "Primero",
+            body = "<p>Palabras.</p>",
+            section = "News",
+            language = "es",
+        };
+
+        Assert.Equal(200, (await draft.SendAsync("PUT /article", text)).Status);
+
+        Assert.Equal("scheduled", (await draft.PublishAsync())["outcome"]);
+    }
+
     private object Order(string language) => new { articleId = story.Id, translateTo = language };
 
     private async Task<TestDraft> TranslateAsync()
