@@ -7,9 +7,18 @@ using MassTransit;
 namespace Broadsheet.Storage.LivePosts;
 
 /// <summary>Stores new and changed posts of live blogs and announces each revision.</summary>
-internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore posts, IBus bus, TimeProvider time)
+internal sealed class LivePostEditor(
+    IArticleStore articles,
+    ILivePostStore posts,
+    IBus bus,
+    TimeProvider time,
+    BusConnectionMonitor? connection = null
+)
 {
     private const int BatchSize = 200;
+
+    // Well below the time for which Ingestion waits for the response.
+    private static readonly TimeSpan AnnounceTimeout = TimeSpan.FromSeconds(4);
 
     /// <summary>
     /// Makes an edit. If another writer is first, the edit is decided again on the newer revision. The post that was
@@ -47,9 +56,7 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
             next = NewerFields.Keep(current, next);
             if (!await posts.SaveAsync(next, current?.Post.Revision ?? 0, cancellation))
                 continue;
-            if (current is not null)
-                await PurgePicturesAsync(current.ListMediaIds().Except(next.ListMediaIds()), cancellation);
-            await AnnounceAsync(next, cancellation);
+            await TryAnnounceAsync(next, current, cancellation);
             if (next.Post.IsPinned && current is not { Post.IsPinned: true })
                 foreach (var other in await posts.FindPinnedAsync(article.Id, cancellation))
                     if (other.Id != postId)
@@ -70,6 +77,25 @@ internal sealed class LivePostEditor(IArticleStore articles, ILivePostStore post
     {
         foreach (var post in await posts.FindUnannouncedAsync(time.Now() - announceWithin, BatchSize, cancellation))
             await AnnounceAsync(post, cancellation);
+    }
+
+    // The post is stored, so its sender must not wait for a broker that is down. The sweep repeats the announcement.
+    private async Task TryAnnounceAsync(StoredLivePost next, StoredLivePost? before, CancellationToken cancellation)
+    {
+        if (connection?.IsConnected == false)
+            return;
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(AnnounceTimeout);
+        try
+        {
+            if (before is not null)
+                await PurgePicturesAsync(before.ListMediaIds().Except(next.ListMediaIds()), timeout.Token);
+            await AnnounceAsync(next, timeout.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            // The bus reports its own outage.
+        }
     }
 
     // The post may have been the last use of a withdrawn article's picture.

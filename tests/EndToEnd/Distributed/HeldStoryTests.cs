@@ -66,6 +66,9 @@ public sealed class HeldStoryTests(HeldStorySite site, ITestOutputHelper output)
         var stories = await Task.WhenAll(changes.Select(_ => StoreAsync(null)));
         foreach (var story in stories)
             await story.WaitForPageAsync(GetSecret(story));
+        var blog = new TestStory(site);
+        await blog.PostAsync(new { kind = "Live" });
+        await blog.ReadAsync();
         await site.ExpectAsync("the story on the home page", async () =>
             (await site.GetTextAsync("/")).Contains(stories[0].Marker)
         );
@@ -73,6 +76,7 @@ public sealed class HeldStoryTests(HeldStorySite site, ITestOutputHelper output)
         await site.DuringAsync("alarm", async () =>
         {
             await Task.WhenAll(stories.Zip(changes, TakeDownAsync));
+            Assert.Equal(201, (await blog.SendAsync("POST /posts", new { body = "<p>Stored.</p>" })).Status);
             var health = await site.GetTextAsync("/health/ready");
             Assert.Contains("The broker is connected but delivers nothing", health);
             Assert.Contains("\"busConnected\":false", await site.Operator.GetStringAsync("/api/status"));
@@ -232,6 +236,10 @@ public sealed class HeldStoryTests(HeldStorySite site, ITestOutputHelper output)
                 Assert.DoesNotContain(1, partner.List(story.Id).Select(message => message.Version));
                 continue;
             }
+            if (change is "postpone" or "review")
+                await site.ExpectAsync($"the later embargo after: {change}", async () =>
+                    DateTimeOffset.Parse((await story.ReadAsync())["article.embargo"]!) > site.Now
+                );
             Assert.True(partner.List(story.Id) is [], $"A story came out in spite of: {change}");
             Assert.Null(await site.GetArticlePageAsync(story.Id));
         }
