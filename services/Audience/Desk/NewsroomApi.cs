@@ -46,6 +46,7 @@ internal static class NewsroomApi
         desk.MapGet("/waiting/{id}", async (string id, SendingDesk sendings) =>
             (await sendings.ListWaitingAsync(id)).Select(sending => sending.Newsletter)
         );
+        // Only a Newsroom of release 0.6 calls it, whose plans got new ids when they were replaced.
         desk.MapPut(
             "/waiting/{id}/{plan}/{successor?}",
             (string id, string plan, string? successor, SendingDesk sendings) =>

@@ -59,13 +59,6 @@ public sealed class AudienceClient(IHttpClientFactory clients, TimeProvider time
             default
         );
 
-    /// <summary>Hands the mail of a scheduled change to the one that replaces it; null if that is out now.</summary>
-    public Task<Problem?> ReplacePlanAsync(string articleId, string plan, string? successor) =>
-        ExecuteAsync(
-            new(HttpMethod.Put, $"{Root}/waiting/{articleId}/{plan}/{successor}") { Timeout = TimeSpan.FromSeconds(8) },
-            default
-        );
-
     public Task<Result<SendingReport>> SendAsync(SendingOrder order) =>
         PostAsync<SendingReport>($"{Root}/sendings", order, default);
 
