@@ -159,7 +159,10 @@ internal sealed partial class ReleaseGuard
         // Both count, or a Storage that returns from a long outage would give up at its first failed question.
         var limitStart = time.Now() - waitLimit;
         var isOverLimit = waitLimit > TimeSpan.Zero && silentSince <= limitStart && question.Since <= limitStart;
-        return isOverLimit ? WaitingWrites.None : null;
+        if (!isOverLimit)
+            return null;
+        Log.Forced(logger, question.Id);
+        return WaitingWrites.None;
     }
 
     // An outage is a null, because the batcher would repeat each question after an exception.
@@ -211,5 +214,12 @@ internal sealed partial class ReleaseGuard
             Message = "New and scheduled texts wait, because Ingestion does not say what it has accepted: {Reason}"
         )]
         public static partial void Silent(ILogger logger, string? reason);
+
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Article {Id} waits no longer for Ingestion, because of Storage__ReleaseWaitLimit. "
+                + "Check that it was not postponed"
+        )]
+        public static partial void Forced(ILogger logger, string id);
     }
 }

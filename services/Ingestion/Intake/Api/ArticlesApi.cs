@@ -112,7 +112,13 @@ internal static class ArticlesApi
         var item = await desk.FindAsync(id, cancellation);
         var sent = item?.Pending is { } copy ? ArticleDocument.FromArticle(copy.Article) : null;
         var sentChanges = item?.Pending?.Changes is [_, ..] listed ? listed : null;
-        if (await store.FindAsync(id, cancellation) is not { Version: not Erasure.Version } receipts)
+        var receipts = await store.FindAsync(id, cancellation);
+        if (receipts?.Version == Erasure.Version && sent is null)
+            return TypedResults.Problem(
+                $"Article {id} was removed for good.",
+                statusCode: StatusCodes.Status404NotFound
+            );
+        if (receipts is null or { Version: Erasure.Version })
             return sent is null
                 ? ApiProblems.ArticleNotFound(id)
                 : TypedResults.Ok(
