@@ -75,7 +75,9 @@ internal static class ReceivedCopies
         return next?.Change(next.Article, GetSender(received), received.Origin?.Note) ?? stored;
     }
 
-    /// <summary>The article with the content of a newer copy. Id, URLs, orders, notes and first date are kept.</summary>
+    /// <summary>
+    /// The article with the content of a newer copy. Id, URLs, orders, notes and first date are kept.
+    /// </summary>
     public static Article ReplaceContent(StoredArticle stored, Article received)
     {
         var current = stored.Article;

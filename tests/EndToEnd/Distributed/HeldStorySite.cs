@@ -3,7 +3,9 @@ using Broadsheet.Tests.EndToEnd.Shapes;
 
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
-/// <summary>A site with a paywall and two processes each of Ingestion and Storage, whose broker may be blocked.</summary>
+/// <summary>
+/// A site with a paywall and two processes each of Ingestion and Storage, whose broker may be blocked.
+/// </summary>
 public sealed class HeldStorySite : DistributedSite
 {
     public HeldStorySite()
@@ -14,7 +16,9 @@ public sealed class HeldStorySite : DistributedSite
 
     protected override bool HasOwnServers => true;
 
-    /// <summary>Runs an action while a program or server is down, or with <c>alarm</c> while the broker is blocked.</summary>
+    /// <summary>
+    /// Runs an action while a program or server is down, or with <c>alarm</c> while the broker is blocked.
+    /// </summary>
     /// <param name="fault">A name, or <c>frozen</c> or <c>one</c> and a name.</param>
     /// <param name="action">The work during the outage.</param>
     public async Task DuringAsync(string fault, Func<Task> action)

@@ -25,7 +25,9 @@ internal interface IAcceptanceStore
         CancellationToken cancellation
     );
 
-    /// <summary>Unconfirmed takedowns with a higher id, in the order of their ids. Reads no other acceptances.</summary>
+    /// <summary>
+    /// Unconfirmed takedowns with a higher id, in the order of their ids. Reads no other acceptances.
+    /// </summary>
     Task<IReadOnlyList<Acceptance>> ListTakedownsAsync(Guid after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the ids that belong to unconfirmed acceptances.</summary>

@@ -63,7 +63,9 @@ internal sealed record ReviewItem : ExtensibleRecord, IDocument
     /// <summary>The end that the stored version's embargo had before this update held it back.</summary>
     public DateTimeOffset? PostponedFrom { get; init; }
 
-    /// <summary>The time since which the stored version's embargo has yet to be extended; null once that is done.</summary>
+    /// <summary>
+    /// The time since which the stored version's embargo has yet to be extended; null once that is done.
+    /// </summary>
     public DateTimeOffset? HoldDue { get; init; }
 
     /// <summary>Whether the stored version must not come out, because this update may postpone it.</summary>

@@ -78,7 +78,9 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         hasPlans |= planned.Ok;
     }
 
-    /// <summary>Fails if a version gives readers a text that an accepted write forbids, and that they did not have.</summary>
+    /// <summary>
+    /// Fails if a version gives readers a text that an accepted write forbids, and that they did not have.
+    /// </summary>
     public void Check(StoredArticle next, StoredArticle? before)
     {
         var isFree = next.Article.RestrictedTo is null;
@@ -107,7 +109,9 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         wasPublic = true;
     }
 
-    /// <summary>Fails if the article is not as expected once all writes have arrived and all embargoes have ended.</summary>
+    /// <summary>
+    /// Fails if the article is not as expected once all writes have arrived and all embargoes have ended.
+    /// </summary>
     public async Task CheckEndAsync()
     {
         if (copies is [])

@@ -139,7 +139,9 @@ internal sealed class ReleaseSite : IDisposable
         return order;
     }
 
-    /// <summary>Brings a write to Storage. It stops waiting if Storage confirms it and the receipt is not lost.</summary>
+    /// <summary>
+    /// Brings a write to Storage. It stops waiting if Storage confirms it and the receipt is not lost.
+    /// </summary>
     public async Task DeliverAsync(object write, bool losesReceipt = false)
     {
         Tick();
@@ -223,7 +225,9 @@ internal sealed class ReleaseSite : IDisposable
         );
     }
 
-    /// <summary>Hands every call of an interface to a function. Not sealed, because the proxy derives from it.</summary>
+    /// <summary>
+    /// Hands every call of an interface to a function. Not sealed, because the proxy derives from it.
+    /// </summary>
     internal class Interceptor : DispatchProxy
     {
         private Func<MethodInfo, object?[], object?> handle = null!;
