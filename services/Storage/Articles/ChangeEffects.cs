@@ -69,6 +69,18 @@ internal static class ChangeEffects
         };
     }
 
+    /// <summary>Warns if a new plan does not take the place of the one that its sender may have meant.</summary>
+    public static string? DescribeMissedReplacement(StoredArticle before, ArticleEdit edit)
+    {
+        if (edit.Replaces is null || edit.Time is null || before.Plans.Any(plan => plan.Id == edit.Replaces))
+            return null;
+        if (before.AppliedPlans?.Contains(edit.Replaces) == true)
+            return "The change that this one replaces was already made.";
+        var fields = edit.Fields ?? ArticleMerge.FindChanges(before.Article, edit.Article);
+        var other = before.Plans.FirstOrDefault(plan => plan.Problem is null && plan.GetFields().Any(fields.Contains));
+        return other is null ? null : $"Another change of the same fields stays planned for {other.Time:u}.";
+    }
+
     /// <summary>The plans that a change has stopped.</summary>
     public static IEnumerable<PlannedChange> FindStoppedPlans(StoredArticle before, StoredArticle after) =>
         after.Plans.Where(plan =>

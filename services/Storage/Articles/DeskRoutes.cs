@@ -115,8 +115,7 @@ internal static class DeskRoutes
         if (!edited.Ok)
             return ToResult(edited.Problem);
         var (before, after) = edited.Value;
-        var isTooLate =
-            before.AppliedPlans?.Contains(edit.Replaces) == true && before.Plans.All(plan => plan.Id != edit.Replaces);
+        var replacement = ChangeEffects.DescribeMissedReplacement(before, edit);
         before = ArticleSchedule.RemovePlan(before, edit.Replaces);
         var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now(), edit.MergesPlans);
         return TypedResults.Ok(
@@ -126,7 +125,7 @@ internal static class DeskRoutes
                 Plan = report.Plan,
                 Notice = ChangeReport.JoinNotices([
                     report.Notice,
-                    isTooLate && edit.Time is not null ? "The change that this one replaces was already made." : null,
+                    replacement,
                     .. RestrictionRules.Describe(before.Article, after.Article, edit.Article),
                 ]),
             }

@@ -101,4 +101,20 @@ public sealed class HeldReleaseTests(OneProcessSite site) : IClassFixture<OnePro
         var state = await story.ReadAsync();
         Assert.Equal(("First " + story.Marker, "1"), (state["article.headline"], state["plans"]));
     }
+
+    [Fact]
+    public async Task A_plan_that_replaces_a_mistyped_id_says_that_the_earlier_one_stays()
+    {
+        var story = new TestStory(site);
+        await story.PostAsync();
+        var time = site.Now.AddHours(3);
+        await story.SendAsync("POST /plans", new { headline = "Early", time });
+        time = time.AddHours(1);
+
+        var unrelated = await story.SendAsync("POST /plans", new { standfirst = "Other", time, replaces = "own" });
+        var mistyped = await story.SendAsync("POST /plans", new { headline = "Late", time, replaces = "mistyped" });
+
+        Assert.Null(unrelated["notice"]);
+        Assert.Contains("stays planned", mistyped["notice"]);
+    }
 }
