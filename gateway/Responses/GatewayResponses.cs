@@ -64,7 +64,7 @@ internal static class GatewayResponses
             StatusCodes.Status503ServiceUnavailable,
             site,
             "newsroomOutageTitle",
-            "outageText"
+            HttpMethods.IsPost(context.Request.Method) ? "formOutageText" : "outageText"
         );
     }
 

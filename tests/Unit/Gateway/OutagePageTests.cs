@@ -15,6 +15,7 @@ public sealed class OutagePageTests(OutagePageTests.Edge edge) : IClassFixture<O
     [InlineData("GET", "/_account/unsubscribe?token=a", "This page cannot be shown just now")]
     [InlineData("GET", "/news", "This page cannot be shown just now")]
     [InlineData("GET", "/newsroom", "The newsroom is not responding")]
+    [InlineData("POST", "/newsroom/sponsors", "with all that you have typed")]
     public async Task A_person_gets_a_page(string method, string url, string text)
     {
         using var request = new HttpRequestMessage(new(method), url) { Headers = { { "Accept", "text/html" } } };
