@@ -57,10 +57,9 @@ internal static class StatusCommand
                 || !status.Processes.Any(process => process.Name == service.Name && process.Status != "silent")
             )
                 yield return Format(service.Name, Describe(service));
-        yield return Format(
-            "queue",
-            $"{(status.Bus == "memory" ? "in memory" : "RabbitMQ")}, {(status.BusConnected ? "connected" : "not connected")}"
-        );
+        var bus = status.Bus == "memory" ? "in memory" : "RabbitMQ";
+        var connection = status.BusConnected ? "connected" : "not connected or not delivering";
+        yield return Format("queue", $"{bus}, {connection}");
         yield return Format("store", status.Database == "sqlite" ? "SQLite" : "MongoDB");
         foreach (
             var part in status.Processes.SelectMany(process => process.Backends).Distinct().GroupBy(one => one.Key)
