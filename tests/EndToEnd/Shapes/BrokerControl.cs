@@ -31,7 +31,8 @@ internal static class BrokerControl
             },
         };
         using var process = Process.Start(start)!;
-        var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        var output = process.StandardOutput.ReadToEndAsync();
+        var errors = process.StandardError.ReadToEndAsync();
         await process.WaitForExitAsync().WaitAsync(TestSite.DefaultTimeout);
         Assert.True(process.ExitCode == 0, await output + await errors);
         return await output;
