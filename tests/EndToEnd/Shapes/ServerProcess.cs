@@ -221,4 +221,8 @@ public sealed class ServerProcess(
 
     /// <inheritdoc />
     protected override Task<bool> IsReadyAsync() => ready();
+
+    /// <inheritdoc />
+    protected override Task DrainOutputAsync() =>
+        process?.WaitForExitAsync().WaitAsync(StopLimit) ?? Task.CompletedTask;
 }

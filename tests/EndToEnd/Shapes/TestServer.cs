@@ -39,7 +39,10 @@ public abstract class TestServer(string name, string folder) : IAsyncDisposable
         while (true)
         {
             if (!IsRunning)
+            {
+                await DrainOutputAsync();
                 throw new InvalidOperationException($"{name} ended at its start:\n{ReadLogTail()}");
+            }
             try
             {
                 if (await IsReadyAsync())
@@ -69,6 +72,9 @@ public abstract class TestServer(string name, string folder) : IAsyncDisposable
 
     /// <summary>Asks once whether it is ready.</summary>
     protected abstract Task<bool> IsReadyAsync();
+
+    /// <summary>Waits until the log has the last lines of a server that has ended.</summary>
+    protected virtual Task DrainOutputAsync() => Task.CompletedTask;
 
     /// <summary>Opens the end of its log for writing.</summary>
     protected TextWriter OpenLog() =>
