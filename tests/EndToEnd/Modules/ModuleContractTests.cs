@@ -42,7 +42,7 @@ public sealed class ModuleContractTests
         var subject = new DataSubject(PersonKind.Reader, "", member);
         Assert.Equal("Dear editor", $"{(await data.ExportAsync(subject, default)).Value!["notes-notes"].Single()}");
         await origin.GetProgram("notes").StopAsync();
-        Assert.Equal(503, (await data.ExportAsync(subject, default)).Problem!.Status);
+        await Assert.ThrowsAsync<OutageException>(() => data.ExportAsync(subject, default));
         Assert.Equal(503, (await SendAsync(origin, "GET /api/notes/letter")).Status);
         Assert.Equal(204, (await SendAsync(origin, $"DELETE /api/members/{member}")).Status);
         await Doctor.AssertSaysAsync(origin, "A person's erasure waits", "audience");
