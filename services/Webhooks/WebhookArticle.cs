@@ -27,4 +27,7 @@ internal sealed record WebhookArticle
 
     /// <summary>Note for readers on this version: a correction, or the reason of a kill.</summary>
     public string? Note { get; init; }
+
+    /// <summary>True if a note retracts the article; otherwise null.</summary>
+    public bool? IsRetracted { get; init; }
 }

@@ -72,6 +72,7 @@ internal sealed record WebhookMessage(string Type, DateTimeOffset Timestamp, obj
                 Ninjs = address + ".ninjs.json",
                 FirstPublished = article.FirstPublished,
                 Updated = article.Updated,
+                IsRetracted = article.IsRetracted() ? true : null,
                 Note =
                     article.Status == ArticleStatus.Withdrawn
                         ? article.Kill?.Note

@@ -126,7 +126,7 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             var listed = page.Value.Articles.ToDictionary(article => article.Id);
             foreach (var (id, count) in batch)
                 if (listed.TryGetValue(id, out var article) && IsReached(article))
-                    found.Add(new(id, count, article.Headline, article.Path));
+                    found.Add(new(id, count, article.Headline, article.Path) { IsRetracted = article.IsRetracted });
         }
         return found.Take(limit).ToList();
 

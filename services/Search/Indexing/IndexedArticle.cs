@@ -63,6 +63,9 @@ internal sealed record IndexedArticle
     /// <inheritdoc cref="Article.SponsoredBy"/>
     public string? SponsoredBy { get; init; }
 
+    /// <inheritdoc cref="ArticleHit.IsRetracted"/>
+    public bool? IsRetracted { get; init; }
+
     /// <summary>The keys of its topics.</summary>
     public IReadOnlyList<string> Topics { get; init; } = [];
 
@@ -120,6 +123,7 @@ internal sealed record IndexedArticle
             Updated = article.Updated,
             Source = article.Source.Name,
             SponsoredBy = article.SponsoredBy,
+            IsRetracted = article.IsRetracted() ? true : null,
             Topics = [.. article.Topics.Select(NameKey.Create).Where(topic => topic.Length > 0).Distinct()],
             Story = article.Story is { Length: > 0 } name ? name : null,
         };

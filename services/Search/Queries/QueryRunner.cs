@@ -206,6 +206,7 @@ internal static class QueryRunner
             Updated = article.Updated,
             Source = article.Source,
             SponsoredBy = article.SponsoredBy,
+            IsRetracted = article.IsRetracted,
         };
 
         static int CountTerms(IEnumerable<TextMatch> matches) => matches.DistinctBy(match => match.Term).Count();

@@ -84,6 +84,12 @@ public sealed record Article : ExtensibleRecord
     /// </summary>
     public int? Urgency { get; init; }
 
+    /// <summary>
+    /// Time at which it was marked as breaking news, if that is not <see cref="FirstPublished"/>. Storage sets it in
+    /// events and exports only.
+    /// </summary>
+    public DateTimeOffset? BreakingSince { get; init; }
+
     /// <summary>The kind of text; null for a plain report.</summary>
     public ArticleKind? Kind { get; init; }
 

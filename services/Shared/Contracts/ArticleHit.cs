@@ -40,4 +40,7 @@ public sealed record ArticleHit
 
     /// <summary>Name of the sponsor who paid for the article; null for editorial content.</summary>
     public string? SponsoredBy { get; init; }
+
+    /// <summary>True if a note retracts the article; otherwise null.</summary>
+    public bool? IsRetracted { get; init; }
 }

@@ -55,6 +55,9 @@ public sealed record ListedArticle(
     /// <summary>Time at which it will be unpublished.</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
 
+    /// <summary>True if a note retracts it; otherwise null.</summary>
+    public bool? IsRetracted { get; init; }
+
     /// <summary>The reasons why it is in review; null in the lists of stored articles.</summary>
     public IReadOnlyList<string>? Reasons { get; init; }
 
@@ -76,5 +79,6 @@ public sealed record ListedArticle(
             TranslationOf = article.TranslationOf?.Id,
             RestrictedTo = article.RestrictedTo is [] ? null : article.RestrictedTo,
             UnpublishAt = article.UnpublishAt,
+            IsRetracted = article.IsRetracted() ? true : null,
         };
 }

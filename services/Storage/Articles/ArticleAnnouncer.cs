@@ -54,7 +54,7 @@ internal sealed class ArticleAnnouncer(
             await publishedBatcher.SubmitAsync(
                 new ArticlePublished
                 {
-                    Article = Paywall.Split(stored.Article),
+                    Article = Paywall.Split(stored.ToPublic()),
                     StoredAt = stored.StoredAt,
                     FirstPublicVersion = stored.FirstPublicVersion,
                     IsRefiled = stored.RefiledVersion == stored.Article.Version ? true : null,

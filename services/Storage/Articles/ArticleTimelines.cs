@@ -6,6 +6,19 @@ namespace Broadsheet.Storage.Articles;
 /// <summary>Records and reports the moments that mail and notifications follow.</summary>
 internal static class ArticleTimelines
 {
+    // An alert that arrives later than this was marked by its source, as in the backlog of a new feed.
+    private static readonly TimeSpan MaxDelivery = TimeSpan.FromMinutes(30);
+
+    /// <summary>The article with its <see cref="Article.BreakingSince"/>.</summary>
+    public static Article AddMarking(StoredArticle stored)
+    {
+        var article = stored.Article;
+        if (article.Urgency != 1 || stored.BreakingSince is not { } marked)
+            return article;
+        var isBacklog = marked == stored.Released && marked - article.FirstPublished > MaxDelivery;
+        return isBacklog ? article : article with { BreakingSince = marked };
+    }
+
     public static StoredArticle Record(StoredArticle? current, StoredArticle next, DateTimeOffset now)
     {
         var isNews = next.IsPublic && !next.Article.IsAsImported();

@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Fronts;
 using Broadsheet.Storage.Copies;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -93,6 +95,7 @@ internal static class DeskRoutes
         string id,
         ArticleEdit edit,
         ArticleEditor editor,
+        SiteRecords records,
         IArticleStore store,
         TimeProvider time,
         CancellationToken cancellation
@@ -126,6 +129,7 @@ internal static class DeskRoutes
                 Notice = ChangeReport.JoinNotices([
                     report.Notice,
                     replacement,
+                    DescribeCopies(records, before.Article, report.Plan is null ? after.Article : edit.Article, time),
                     .. RestrictionRules.Describe(before.Article, after.Article, edit.Article),
                 ]),
             }
@@ -166,6 +170,7 @@ internal static class DeskRoutes
         ArticleReceived[] copies,
         ArticleEditor editor,
         DuplicateResolver duplicates,
+        SiteRecords records,
         TimeProvider time,
         CancellationToken cancellation
     )
@@ -200,16 +205,36 @@ internal static class DeskRoutes
             : copy.Origin?.Sections is not null
             && editor.Decide(current, new ArticleCommand.Receive(copy)).Problem is { } refusal
                 ? new() { Refusal = refusal }
-            : current is not null
-                ? ChangeEffects.DescribeCopy(
-                    current,
-                    editor.Decide(current, new ArticleCommand.Receive(copy)).Value!,
-                    copy,
-                    time.Now()
-                )
+            : current is not null ? PreviewChange(copy, current)
             : copy.Article.Status == ArticleStatus.Withdrawn
                 ? new() { Notice = "No article has this guid, so nothing was taken off the site." }
             : new();
+
+        ChangeReport PreviewChange(ArticleReceived copy, StoredArticle current)
+        {
+            var next = editor.Decide(current, new ArticleCommand.Receive(copy)).Value!;
+            var report = ChangeEffects.DescribeCopy(current, next, copy, time.Now());
+            var copies = DescribeCopies(
+                records,
+                current.Article,
+                report.Plan is null ? next.Article : copy.Article,
+                time
+            );
+            return report with { Notice = ChangeReport.JoinNotices(report.Notice, copies) };
+        }
+    }
+
+    // Names the other titles of an article that its new headline leaves behind.
+    private static string? DescribeCopies(SiteRecords records, Article before, Article after, TimeProvider time)
+    {
+        var keepsTitle =
+            after.Headline != before.Headline && after.MetaTitle is not null && after.MetaTitle == before.MetaTitle;
+        return ChangeReport.JoinNotices(
+            SlotHeadlines.DescribeChange(records, before, after, time.Now()),
+            keepsTitle
+                ? "The title for search engines and link previews (metaTitle) has not changed. Check it too."
+                : null
+        );
     }
 
     private static async Task<IResult> ListPlansAsync(

@@ -212,7 +212,7 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>This version for other services: a withdrawn one has no words that readers never had.</summary>
     internal Article ToPublic() =>
         LastPublic is null
-            ? Article
+            ? ArticleTimelines.AddMarking(this)
             : LastPublic with
             {
                 Version = Article.Version,
