@@ -45,6 +45,7 @@ internal sealed class FrontActions(
             "schedule" => ("scheduled", await ScheduleAsync()),
             "cancel" => ("cancelled", await api.Fronts.CancelLaunchAsync(id, form.Launch, form.Version)),
             "undo" => ("undone", await api.Fronts.UndoLaunchAsync(id, form.Launch, form.Version)),
+            "confirm" => ("changed", await api.Fronts.ConfirmHeadlineAsync(id, form.Article, form.Headline, null)),
             "undoDraft" => ("changed", await api.Fronts.UndoDraftAsync(id, form.Version)),
             "blockUp" or "blockDown" or "blockRemove" => ("changed", await SetDraftAsync(front.Draft.ToList())),
             _ => ("changed", await SetDraftAsync(ChangeSlots(front, form))),

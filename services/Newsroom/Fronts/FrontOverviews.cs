@@ -91,6 +91,8 @@ internal sealed class FrontOverviews(
                 Section = string.Join(" / ", place.Section),
                 Published = place.Published,
                 Picture = place.PictureId,
+                IsHeadlineOutdated = place.IsHeadlineOutdated is true,
+                IsRetracted = place.IsRetracted is true,
             };
     }
 

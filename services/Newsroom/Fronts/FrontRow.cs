@@ -25,5 +25,10 @@ public sealed record FrontRow(string Origin, int Index, string? ArticleId, strin
     /// <summary>Media id of the picture that readers get.</summary>
     public string? Picture { get; init; }
 
-    public string ShownHeadline => Slot?.Headline ?? Headline;
+    /// <summary>Whether its slot's own headline has given way to the article's.</summary>
+    public bool IsHeadlineOutdated { get; init; }
+
+    public bool IsRetracted { get; init; }
+
+    public string ShownHeadline => IsHeadlineOutdated ? Headline : Slot?.Headline ?? Headline;
 }

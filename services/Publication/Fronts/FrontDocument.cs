@@ -141,6 +141,38 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
             : Refuse(number, "Only the live launch can be undone, and this is not it. Read the front again.")
                 .WithCode("outdated");
 
+    /// <summary>Replaces an article's own headline in the draft, and in the live and scheduled launches.</summary>
+    public Result<FrontDocument> ReplaceHeadline(FrontSlot next, string replaced, DateTimeOffset now)
+    {
+        var current = ListPlanned(now).Append(FindLive(now)).OfType<FrontLaunch>().ToList();
+        if (!current.SelectMany(launch => launch.Slots).Concat(Draft).Any(IsMeant))
+            return new Problem(
+                "replaces: this front has no such headline for the article. Read the front again.",
+                StatusCodes.Status409Conflict
+            ).WithCode("outdated");
+        return this with
+        {
+            Draft = Apply(Draft),
+            Launches =
+            [
+                .. Launches.Select(launch =>
+                    current.Contains(launch) ? launch with { Slots = Apply(launch.Slots) } : launch
+                ),
+            ],
+        };
+
+        // The new words count too, so that a request can be repeated.
+        bool IsMeant(FrontSlot slot) =>
+            slot.ArticleId == next.ArticleId && (slot.Headline == replaced || slot.Headline == next.Headline);
+
+        IReadOnlyList<FrontSlot> Apply(IReadOnlyList<FrontSlot> slots) =>
+            [
+                .. slots.Select(slot =>
+                    IsMeant(slot) ? slot with { Headline = next.Headline, HeadlineBasis = next.HeadlineBasis } : slot
+                ),
+            ];
+    }
+
     /// <summary>Changes the slots of all drafts and launches; null removes one. Unchanged, it returns itself.</summary>
     public FrontDocument Rewrite(Func<FrontSlot, FrontSlot?> change)
     {

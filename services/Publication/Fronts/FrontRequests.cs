@@ -61,6 +61,24 @@ internal sealed class FrontRequests(
             : blocks.Problem.ToHttpResult();
     }
 
+    // It needs no version, because it names the words that its sender has seen and launches nothing else.
+    public async Task<IResult> ConfirmHeadlineAsync(string id, HttpContext context)
+    {
+        var sent = await RequestBody.ReadJsonAsync<FrontHeadlineRequest>(context.Request);
+        var front = sent.Ok ? await ReadAsync(id, context) : sent.Problem;
+        if (!front.Ok)
+            return front.Problem.ToHttpResult();
+        var sections = RequestActor.GetSections(context.Request);
+        var slot = await checker.CheckHeadlineAsync(sent.Value!, sections, context.RequestAborted);
+        return slot.Ok
+            ? await StoreAsync(
+                front,
+                known => known.ReplaceHeadline(slot.Value, sent.Value!.Replaces!, time.Now()),
+                context
+            )
+            : slot.Problem.ToHttpResult();
+    }
+
     public async Task<IResult> UndoDraftAsync(string id, HttpContext context) =>
         await StoreAsync(await ReadSeenAsync(id, context), front => front.UndoDraft(), context);
 

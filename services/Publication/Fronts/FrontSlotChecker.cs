@@ -17,6 +17,11 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
 {
     private const int IdLength = 16;
 
+    private static Problem TooLong =>
+        new Problem($"headline: give at most {FrontSlot.MaxHeadline} characters.")
+            .WithCode("tooLong", ("count", FrontSlot.MaxHeadline))
+            .At("headline");
+
     /// <param name="request">The draft that was sent.</param>
     /// <param name="front">The front as it is.</param>
     /// <param name="sections">The client's <see cref="SectionLimit"/>.</param>
@@ -32,7 +37,9 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
             return front.Draft.ToList();
         if (request.Slots is not { Count: <= Front.MaxSlots } sent)
             return new Problem($"slots: give a list of at most {Front.MaxSlots} slots; [] removes them all.");
-        var (slots, known) = (new List<FrontSlot>(), front.ListSlots().ToList());
+        var slots = new List<FrontSlot>();
+        // The draft and the latest launches come first, because a confirmation changes only those.
+        List<FrontSlot> known = [.. front.Draft, .. front.ListSlots().Reverse()];
         foreach (var (index, one) in sent.Index())
         {
             var slot = await CheckAsync(one ?? new(), known, sections, cancellation);
@@ -46,6 +53,29 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
         }
         // Backfill follows the last pin anyway.
         return slots[..(slots.FindLastIndex(slot => slot.ArticleId is not null) + 1)];
+    }
+
+    /// <summary>A slot with the headline of a request, for its article as that is now.</summary>
+    public async Task<Result<FrontSlot>> CheckHeadlineAsync(
+        FrontHeadlineRequest request,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        if (request is not { ArticleId: { } id, Replaces: { Length: > 0 } replaced })
+            return new Problem("Give articleId, and the slot's present headline as replaces.");
+        var headline = PlainText.ToLine(request.Headline) ?? replaced;
+        if (headline.Length > FrontSlot.MaxHeadline)
+            return TooLong;
+        var article = await FindArticleAsync(id, sections, cancellation);
+        if (!article.Ok)
+            return article.Problem with { Detail = "articleId: " + article.Problem.Detail };
+        return new FrontSlot
+        {
+            ArticleId = article.Value.Id,
+            Headline = headline,
+            HeadlineBasis = SlotHeadlines.GetBasis(article.Value),
+        };
     }
 
     /// <summary>Whether readers are refused a picture, because all articles that have it are off the site.</summary>
@@ -75,9 +105,7 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
                 ? slot
                 : new Problem("articleId: give one. An automatic slot has no headline, picture or end.");
         if (slot.Headline?.Length > FrontSlot.MaxHeadline)
-            return new Problem($"headline: give at most {FrontSlot.MaxHeadline} characters.")
-                .WithCode("tooLong", ("count", FrontSlot.MaxHeadline))
-                .At("headline");
+            return TooLong;
         var earlier = known.FindAll(other => other.ArticleId == slot.ArticleId);
         if (slot.Until <= time.Now() && !earlier.Exists(other => other.Until == slot.Until))
             return new Problem("until: this time has passed. Give a later one, or leave it out.")
@@ -90,6 +118,8 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
                 return article.Problem with { Detail = "articleId: " + article.Problem.Detail };
             slot = slot with { ArticleId = article.Value.Id };
         }
+        if (slot.Headline is not null)
+            slot = slot with { HeadlineBasis = await FindBasisAsync(slot, earlier, cancellation) };
         if (sent.Picture is not { MediaId: var mediaId })
             return slot;
         var picture = earlier.Find(other => other.Picture is { } own && own.MediaId == mediaId)?.Picture
@@ -103,6 +133,15 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
             {
                 Detail = "picture.mediaId: " + picture.Problem.Detail,
             };
+    }
+
+    // Sending a headline again, as every move of a slot does, is no confirmation.
+    private async Task<string?> FindBasisAsync(FrontSlot slot, List<FrontSlot> earlier, CancellationToken cancellation)
+    {
+        if (earlier.Find(other => other.Headline == slot.Headline) is { } same)
+            return same.HeadlineBasis;
+        var state = await storage.FindSettledStateAsync(slot.ArticleId!, cancellation).OrNullIfMissingAsync();
+        return state is null ? null : SlotHeadlines.GetBasis(state.Article);
     }
 
     /// <summary>An article that may be placed. One under embargo shows when its embargo ends.</summary>

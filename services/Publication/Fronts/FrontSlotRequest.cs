@@ -13,6 +13,9 @@ internal sealed record FrontSlotRequest
     /// <summary>The headline on this front, as plain text.</summary>
     public string? Headline { get; init; }
 
+    /// <summary>Not read. It is allowed so that a draft can be sent back as it was received.</summary>
+    public string? HeadlineBasis { get; init; }
+
     /// <summary>The picture on this front. Only its media id is read.</summary>
     public Picture? Picture { get; init; }
 

@@ -40,6 +40,13 @@ internal static class FrontsApi
                 fronts.UndoDraftAsync(id, context)
             )
             .DescribeChange("Undo the last change of the draft");
+        one.MapPut("/headline", (string id, HttpContext context, FrontRequests fronts) =>
+                fronts.ConfirmHeadlineAsync(id, context)
+            )
+            .Accepts<FrontHeadlineRequest>("application/json")
+            .WithSummary("Confirm or reword a slot's own headline after its article's has changed; readers get it now")
+            .Produces<FrontReport>()
+            .ProducesProblem(409);
         one.MapPost("/launches", (string id, HttpContext context, FrontRequests fronts) =>
                 fronts.LaunchAsync(id, context)
             )

@@ -21,6 +21,24 @@ public sealed class FrontsClient(IngestionClient api)
         int version
     ) => api.SendAsync<FrontReport>(HttpMethod.Put, $"/api/site/fronts/{id}/draft", new { slots, blocks }, version);
 
+    /// <summary>Confirms a slot's own headline, or with <paramref name="headline"/> rewords it, at once.</summary>
+    public Task<Result<FrontReport>> ConfirmHeadlineAsync(
+        string id,
+        string articleId,
+        string replaces,
+        string? headline
+    ) =>
+        api.SendAsync<FrontReport>(
+            HttpMethod.Put,
+            $"/api/site/fronts/{id}/headline",
+            new
+            {
+                articleId,
+                replaces,
+                headline,
+            }
+        );
+
     public Task<Result<FrontReport>> UndoDraftAsync(string id, int version) =>
         api.PostAsync<FrontReport>($"/api/site/fronts/{id}/draft/undo", null, version);
 

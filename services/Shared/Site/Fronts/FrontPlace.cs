@@ -26,6 +26,12 @@ public sealed record FrontPlace(
     /// <summary>Index of its slot, from 0; null above and below the slots.</summary>
     public int? Slot { get; init; }
 
+    /// <summary>True if its slot's own headline has given way to the article's; otherwise null.</summary>
+    public bool? IsHeadlineOutdated { get; init; }
+
     /// <summary>Media id of the picture that is shown: the slot's, else the article's.</summary>
     public string? PictureId { get; init; }
+
+    /// <summary>True if a note retracts the article; otherwise null.</summary>
+    public bool? IsRetracted { get; init; }
 }

@@ -14,6 +14,9 @@ public sealed record FrontSlot : ExtensibleRecord
     /// <summary>The headline on this front, as plain text; null for the article's.</summary>
     public string? Headline { get; init; }
 
+    /// <summary>Stands for the article's headline for which it was written, see <see cref="SlotHeadlines"/>.</summary>
+    public string? HeadlineBasis { get; init; }
+
     /// <summary>The picture on this front; null for the article's.</summary>
     public Picture? Picture { get; init; }
 
