@@ -30,15 +30,14 @@ internal sealed class RecipientSelector(Sending sending, SendingStore store, boo
         var history = candidates.ToDictionary(candidate => candidate.Id, _ => new List<Message>());
         foreach (var other in await store.ListAboutAsync(articleId, cancellation))
         {
-            var isCorrection = other.Kind == MessageKind.Correction;
-            if (other.IsPush != sending.IsPush || (isCorrection && other.GetFingerprint() != sending.GetFingerprint()))
+            if (other.IsPush != sending.IsPush)
                 continue;
-            var letter = isCorrection ? "" : other.ToLetters([articleId]);
+            var letter = other.Kind == MessageKind.Correction ? "" : other.ToLetters([articleId]);
             foreach (var rows in await FindRowsAsync(other, candidates, cancellation))
                 history[rows.Key]
                     .AddRange(
                         rows.Where(row => IsReached(row) && row.Stories.Contains(letter, StringComparison.Ordinal))
-                            .Select(row => new Message(row.Time, isCorrection, other.Newsletter))
+                            .Select(row => new Message(row.Time, other))
                     );
         }
         return
@@ -50,16 +49,23 @@ internal sealed class RecipientSelector(Sending sending, SendingStore store, boo
     // A note is told once. A withdrawal is told again to a reader who has got the story again since.
     private SendingCandidate? Address(SendingCandidate candidate, List<Message> history)
     {
-        var told = history.Where(message => message.IsCorrection).Max(message => (DateTimeOffset?)message.Time);
+        var told = history
+            .Where(message => message.Sending.GetFingerprint() == sending.GetFingerprint())
+            .Max(message => (DateTimeOffset?)message.Time);
         if (
             told is not null
             && sending.GetFingerprint() != CorrectionKey.GetFingerprint(CorrectionKey.Withdrawn, sending.IsPush)
         )
             return null;
-        var carrier = history
-            .Where(message => !message.IsCorrection && !(message.Time <= told))
-            .MaxBy(message => candidate.Reader?.Gets(message.Newsletter) == true);
-        return carrier is null ? null : candidate with { Newsletter = carrier.Newsletter };
+        var carriers = history.FindAll(message => message.Sending.Kind != MessageKind.Correction);
+        var carrier = carriers
+            .Where(message => !(message.Time <= told))
+            .MaxBy(message => candidate.Reader?.Gets(message.Sending.Newsletter) == true);
+        if (carrier is null)
+            return null;
+        // The times of sendings, and not those of their mails, so that many readers share one rendered message.
+        var since = history.Max(message => message.Sending.NoteTime) ?? carriers.Min(message => message.Sending.Due);
+        return candidate with { Newsletter = carrier.Sending.Newsletter, NotesSince = since };
     }
 
     private bool IsReached(Recipient row) => Recipient.Reached.Contains(row.State) || (isSaving && row.IsSaved == true);
@@ -82,5 +88,5 @@ internal sealed class RecipientSelector(Sending sending, SendingStore store, boo
             .ToLookup(found => found.Id, found => found.Row);
     }
 
-    private sealed record Message(DateTimeOffset Time, bool IsCorrection, string? Newsletter);
+    private sealed record Message(DateTimeOffset Time, Sending Sending);
 }

@@ -101,16 +101,17 @@ internal sealed class SendingBatch(
     public Task<RenderedMessage?> RenderAsync(
         IReadOnlyList<string> articleIds,
         IReadOnlyList<string> levels,
-        string? newsletter
+        string? newsletter,
+        DateTimeOffset? notesSince = null
     )
     {
-        var key = $"{string.Join(' ', articleIds)}/{string.Join(' ', levels)}/{newsletter}";
+        var key = $"{string.Join(' ', articleIds)}/{string.Join(' ', levels)}/{newsletter}/{notesSince?.UtcTicks}";
         lock (gate)
         {
             if (!rendered.TryGetValue(key, out var known) || time.GetElapsedTime(known.Started) > MaxAge)
                 rendered[key] = known = (
                     time.GetTimestamp(),
-                    Task.Run(() => RenderNowAsync(articleIds, levels, newsletter))
+                    Task.Run(() => RenderNowAsync(articleIds, levels, newsletter, notesSince))
                 );
             return known.Message;
         }
@@ -127,7 +128,7 @@ internal sealed class SendingBatch(
         var addressee = await channel.FindAsync(sending, candidate, stopping);
         var message = addressee is null
             ? null
-            : await RenderAsync(addressee.ArticleIds, addressee.Levels, candidate.Newsletter);
+            : await RenderAsync(addressee.ArticleIds, addressee.Levels, candidate.Newsletter, candidate.NotesSince);
         if (isStopped || stopping.IsCancellationRequested)
             return true;
         if (message is null)
@@ -283,7 +284,8 @@ internal sealed class SendingBatch(
     private async Task<RenderedMessage?> RenderNowAsync(
         IReadOnlyList<string> articleIds,
         IReadOnlyList<string> levels,
-        string? newsletter
+        string? newsletter,
+        DateTimeOffset? notesSince
     )
     {
         if (await store.FindAsync(sending.Id, CancellationToken.None) is not { State: SendingState.Active })
@@ -306,6 +308,7 @@ internal sealed class SendingBatch(
         var order = new MessageOrder(sending.Kind, sending.Language, newsletters, articleIds, channel.TokenPlaceholder)
         {
             FirstSent = sending.FirstSent,
+            NotesSince = notesSince,
             Levels = levels,
             MinVersion = sending.MinVersion,
             Fingerprint = sending.GetFingerprint(),

@@ -10,6 +10,9 @@ internal sealed record SendingCandidate(string Id, Reader? Reader = null)
     /// <summary>The newsletter in whose name the message is sent.</summary>
     public string? Newsletter { get; init; }
 
+    /// <summary>For a correction, the time after which it lacks the story's notes.</summary>
+    public DateTimeOffset? NotesSince { get; init; }
+
     public string? Domain => Reader?.Email?.Split('@')[1];
 
     /// <summary>The ids that its record in a sending may have, since a reader can change the address.</summary>

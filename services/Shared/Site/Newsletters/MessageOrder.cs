@@ -35,6 +35,9 @@ public sealed record MessageOrder(
     /// <summary>The time of the correction's note, which finds it if it has been reworded since.</summary>
     public DateTimeOffset? NoteTime { get; init; }
 
+    /// <summary>For a correction, the time after which the recipient lacks the story's notes.</summary>
+    public DateTimeOffset? NotesSince { get; init; }
+
     /// <summary>The earliest version of the article that may be sent.</summary>
     public int MinVersion { get; init; }
 
