@@ -82,7 +82,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<SponsorCatalog>());
         builder.Services.AddSingleton<MessagePages>();
         builder.Services.AddSingleton<MostReadArticles>();
-        builder.Services.AddSingleton<ArticlePages>();
+        builder.Services.AddSingleton<ArticlePages>().AddSingleton<CanonicalUrls>();
         builder
             .Services.AddSingleton<SitePages>()
             .AddSingleton<HomePages>()

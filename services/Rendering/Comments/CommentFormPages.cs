@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
 using Microsoft.Extensions.Options;
@@ -22,7 +23,10 @@ internal sealed class CommentFormPages(
         if (!updater.IsComplete)
             return Results.StatusCode(StatusCodes.Status503ServiceUnavailable);
         var found = await model.FindWithCopiesAsync(ids, cancellation);
-        return Results.Ok(found.ToDictionary(entry => entry.Key, entry => CommentedArticle.From(entry.Value)));
+        return Results.Ok(found.ToDictionary(entry => entry.Key, entry => Describe(entry.Value)));
+
+        CommentedArticle Describe(Article article) =>
+            CommentedArticle.From(article with { Headline = Presentation.Create(article, site.Value).Headline });
     }
 
     public async Task<PageResponse> RenderAsync(CommentForm form, CancellationToken cancellation)

@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Legal;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site.Comments;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
@@ -42,7 +43,7 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
                 title,
                 notice,
                 content,
-                article?.Headline,
+                Headline = FindHeadline(article, strings),
                 article?.Path,
                 Lang = article is null ? SafeHtml.None : PageLayout.LangAttributes(article.Language, strings),
             }
@@ -164,7 +165,7 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
             EditUrl = comment.IsEditable ? GetEditUrl(comment) : null,
             IsHeld = comment.State == CommentState.Held,
             Reason = Name(comment.Reason),
-            articles.GetValueOrDefault(comment.ArticleId)?.Headline,
+            Headline = FindHeadline(articles.GetValueOrDefault(comment.ArticleId), Strings),
             Url = comment.Url ?? articles.GetValueOrDefault(comment.ArticleId)?.Path,
             Time = new TimeModel(comment.Time, Strings),
         });
@@ -223,4 +224,7 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
                 AccountPaths.TrapField,
             }
         );
+
+    private static string? FindHeadline(Article? article, UiStrings strings) =>
+        article is null ? null : new Presentation(article, strings).Headline;
 }

@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site.Comments;
 using Broadsheet.Site.Members;
 
@@ -63,7 +64,7 @@ internal sealed class ThreadView(PageContext context, Article article, CommentFo
         new()
         {
             Strings = strings,
-            Title = $"{strings.Texts["comments"]}: {article.Headline}",
+            Title = $"{strings.Texts["comments"]}: {new Presentation(article, strings).Headline}",
             NoIndex = true,
             Section = SectionAddresses.ForArticle(article),
             Styles = [CommentLinks.Style],

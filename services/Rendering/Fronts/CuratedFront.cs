@@ -49,6 +49,9 @@ internal sealed class CuratedFront
 
     public bool Pins(Article article) => pinned.ContainsKey(article.Id);
 
+    public bool HasOutdatedHeadline(Article article) =>
+        pinned.GetValueOrDefault(article.Id) is { } slot && SlotHeadlines.IsOutdated(slot, article);
+
     public bool HasOwnPicture(Article article) => pinned.GetValueOrDefault(article.Id)?.Picture is not null;
 
     /// <summary>
@@ -79,7 +82,7 @@ internal sealed class CuratedFront
     /// <summary>The order of a list's first page. An automatic lead with a picture may pass newer articles.</summary>
     public IReadOnlyList<PlacedArticle> ArrangeList(IReadOnlyList<Article> newest)
     {
-        var others = newest.Where(article => !Pins(article)).ToList();
+        var others = newest.Where(article => !Pins(article) && article.MayBePromoted()).ToList();
         if (
             slots is [] or [(_, null), ..]
             && others.Take(CandidatesForLead).FirstOrDefault(CardView.HasPicture) is { } lead
@@ -98,7 +101,7 @@ internal sealed class CuratedFront
             ? article
             : article with
             {
-                Headline = slot.Headline ?? article.Headline,
+                Headline = HasOutdatedHeadline(article) ? article.Headline : slot.Headline ?? article.Headline,
                 // It takes the place of the lead picture, so that a gallery keeps its number of pictures.
                 Pictures = slot.Picture is { } own ? [own, .. article.Pictures.Skip(1)] : article.Pictures,
             };

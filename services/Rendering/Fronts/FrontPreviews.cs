@@ -1,4 +1,5 @@
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
@@ -92,7 +93,7 @@ internal sealed class FrontPreviews(
             isRendered ? await pages.GetListAsync(edition, list, page, null, cancellation, front) : null
         );
 
-        Task<IReadOnlyList<Contracts.Article>> ListArticlesAsync(string name, int take) =>
+        Task<IReadOnlyList<Article>> ListArticlesAsync(string name, int take) =>
             model.ListArticlesAsync(name, 0, take, bodies: false, cancellation);
     }
 
@@ -116,6 +117,8 @@ internal sealed class FrontPreviews(
             )
             {
                 Slot = place.Slot,
+                IsRetracted = place.Article.IsRetracted() ? true : null,
+                IsHeadlineOutdated = front.HasOutdatedHeadline(place.Article) ? true : null,
                 PictureId = PictureView.FindFirst(front.Present(place.Article))?.MediaId,
             });
         return TypedResults.Ok(

@@ -42,7 +42,7 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
                 candidates = await model.ListArticlesAsync(
                     list,
                     0,
-                    block.Count + shown.Count,
+                    block.Count + shown.Count + candidates.Count(Retractions.IsRetracted),
                     bodies: false,
                     cancellation
                 );
@@ -50,7 +50,7 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
             shown.UnionWith(articles.Select(article => article.Path!));
             found.Add(new(block, query.List, candidates, articles));
 
-            bool IsFree(Article article) => article.Status == ArticleStatus.Published && !shown.Contains(article.Path!);
+            bool IsFree(Article article) => MayShow(block, article) && !shown.Contains(article.Path!);
         }
         return found;
 
@@ -70,6 +70,12 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
                 _ => [],
             };
     }
+
+    // An editor's choice and the way to the neighbouring story are no promotion by the site.
+    private static bool MayShow(FrontBlock block, Article article) =>
+        block.Source is BlockSource.Chosen or BlockSource.Previous or BlockSource.Next
+            ? article.Status == ArticleStatus.Published
+            : article.MayBePromoted();
 
     private static string? FindList(FrontBlock block, PageContext context)
     {

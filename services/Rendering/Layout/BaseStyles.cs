@@ -16,7 +16,8 @@ internal sealed partial class BaseStyles(string siteRules)
     [
         .. "album animation authors body breaking close corrected credit dateline embed film filters kind".Split(' '),
         .. "landscape-4-3 light live media meta mirror notes notice now number pages pause pills".Split(' '),
-        .. "portrait-3-4 quoted share shots skip small square tall turn unseen updated upright wide".Split(' '),
+        .. "portrait-3-4 quoted retraction share shots skip small square tall turn unseen updated upright".Split(' '),
+        "wide",
     ];
 
     // Themes are likely to use these names too, so their rules apply only inside the component that needs them.

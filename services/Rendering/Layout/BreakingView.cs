@@ -11,6 +11,11 @@ namespace Broadsheet.Rendering.Layout;
 /// </summary>
 internal static class BreakingView
 {
+    /// <summary>Number of the newest stories with urgency 1 among which the one that was marked last is sought.</summary>
+    public const int Candidates = 50;
+
+    private static readonly TimeSpan MaxAge = TimeSpan.FromHours(6);
+
     private static readonly string Script = EmbeddedAssets.ReadText("breaking.js");
 
     /// <summary>The script behind the bar.</summary>
@@ -18,6 +23,14 @@ internal static class BreakingView
 
     /// <summary>Hash of the script for the Content-Security-Policy: <c>sha256-…</c></summary>
     public static string ScriptHash { get; } = InlineStyle.HashOf(Script);
+
+    /// <summary>The story that was marked last; null if that is too long ago.</summary>
+    public static Article? Choose(IEnumerable<Article> candidates, DateTimeOffset now)
+    {
+        return candidates.Where(article => now - GetTime(article) < MaxAge && article.MayBePromoted()).MaxBy(GetTime);
+
+        static DateTimeOffset GetTime(Article article) => article.BreakingSince ?? article.FirstPublished;
+    }
 
     /// <summary>The article that the bar of a page shows. An article's own page has no bar about it.</summary>
     public static Article? FindArticle(PageContext context, WebPage page) =>

@@ -158,7 +158,7 @@ internal static class HeadView
         page.Subject switch
         {
             PageSubject.ArticlePage { Article: var article, Posts: var posts } => SafeHtml.Format(
-                $"{JsonLdWriter.Script(JsonLdWriter.NewsArticle(site, article, posts, name => AuthorPath(article, name)))}{JsonLdWriter.Script(JsonLdWriter.Breadcrumbs(site, [.. Steps(article), (article.Headline, article.Path!)]))}"
+                $"{JsonLdWriter.Script(JsonLdWriter.NewsArticle(site, article, posts, name => AuthorPath(article, name)))}{JsonLdWriter.Script(JsonLdWriter.Breadcrumbs(site, [.. Steps(article), (new Presentation(article, page.Strings).Headline, article.Path!)]))}"
             ),
             PageSubject.HomePage => JsonLdWriter.Script(
                 JsonLdWriter.WebSite(site, edition.Name, path, page.Strings.Language)

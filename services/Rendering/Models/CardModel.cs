@@ -3,7 +3,7 @@ namespace Broadsheet.Rendering.Models;
 /// <summary>A story in a list.</summary>
 internal sealed record CardModel
 {
-    /// <summary>The headline, or the one that an editor has written for this front.</summary>
+    /// <summary>The headline, or an editor's for this front. It begins with a mark if the story is retracted.</summary>
     public required string Headline { get; init; }
 
     /// <summary>The headline, after the sponsor's label if there is one.</summary>

@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Legal;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Text.Html;
@@ -36,7 +37,10 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
                 )
             ),
             AccountStep.Manage => (Strings.Manage, RenderManagement()),
-            AccountStep.Issue => (Name(view.Issues[0]), Component.Render("account-issue", new { stories })),
+            AccountStep.Issue => (
+                Name(view.Issues[0]),
+                Component.Render("account-issue", new { Stories = stories.Select(Present) })
+            ),
             AccountStep.Message => (Strings.Newsletters, RenderWayOn()),
             _ => new MemberPageView(context, view, stories).Render(RenderChoices),
         };
@@ -181,6 +185,17 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
         );
     }
 
+    private object Present(Article article)
+    {
+        var story = new Presentation(article, Strings);
+        return new
+        {
+            article.Path,
+            Headline = story.LabelledHeadline,
+            story.Standfirst,
+        };
+    }
+
     private SafeHtml RenderSignUp()
     {
         var issues = view.Issues.Select(issue => new
@@ -188,7 +203,10 @@ internal sealed class AccountPageView(PageContext context, AccountView view, IRe
             issue.IsDigest,
             Name = Name(issue),
             Url = $"{AccountPaths.Issue}?id={issue.Id}",
-            Story = stories.FirstOrDefault(story => story.Id == issue.ArticleIds.FirstOrDefault()),
+            Story = stories
+                .Where(story => story.Id == issue.ArticleIds.FirstOrDefault())
+                .Select(Present)
+                .FirstOrDefault(),
         });
         var olderUrl = view.HasOlder
             ? $"{SignUpView.GetUrl(context)}&before={view.Issues[^1].Time.ToUnixTimeMilliseconds()}"

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
@@ -21,7 +22,6 @@ internal sealed class AudienceRoutes(
 )
 {
     private const int MaxCandidates = 20_000;
-    private const int MaxBreaking = 10;
 
     public static void Map(IEndpointRouteBuilder routes)
     {
@@ -80,10 +80,12 @@ internal sealed class AudienceRoutes(
         if (query.IncludesBreaking)
         {
             var list = ListNames.Breaking(edition.Segment);
-            var breaking = await model.ListArticlesAsync(list, 0, MaxBreaking, bodies: false, cancellation);
+            var breaking = await model.ListArticlesAsync(list, 0, BreakingView.Candidates, bodies: false, cancellation);
             published = [.. published, .. breaking.Where(article => article.FirstPublished < query.From)];
         }
-        var own = published.Where(article => !article.IsAsImported() && publication.EditionOf(article) == edition);
+        var own = published.Where(article =>
+            article.MayBePromoted() && !article.IsAsImported() && publication.EditionOf(article) == edition
+        );
         return Results.Ok(
             HomeRanking
                 .Rank(own, publication.WeightOf)

@@ -68,11 +68,12 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             accent,
             article.Pictures.Concat(article.Videos.Select(PictureView.FindPoster).OfType<Picture>())
         );
+        var headline = Presentation.Create(article, site).LabelledHeadline;
         var by = Whisper(names.IsEmpty ? names : PageLayout.Fill(Strings.By, "{names}", names));
         return SafeHtml.Format(
             $"""
             <div{PageLayout.LangAttributes(article.Language)}>
-            <h1 style="font-size:30px;line-height:1.2;margin:0 0 12px">{article.LabelHeadline(site)}</h1>
+            <h1 style="font-size:30px;line-height:1.2;margin:0 0 12px">{headline}</h1>
             <p style="font-size:20px;margin:0">{standfirst}</p>
             {by}{pictures.Take(1)}{notes}{text}{pictures.Skip(1)}</div>
             {RenderButton(site.AddressOf(article.Path!), Strings.ReadOnline)}
@@ -83,6 +84,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     public SafeHtml RenderCard(Article story, bool isLead)
     {
         var (url, picture) = (site.AddressOf(story.Path!), PictureView.FindFirst(story));
+        var shown = Presentation.Create(story, site);
         var (level, size) = isLead ? (1, 26) : (2, 20);
         var above = isLead && picture is not null ? RenderPicture(picture, Width) : SafeHtml.None;
         var beside = SafeHtml.If(!isLead && picture is not null, () =>
@@ -96,8 +98,8 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             <table role="presentation" width="100%" cellpadding="0" cellspacing="0" style="margin:0 0 24px"
             {PageLayout.LangAttributes(story.Language)}><tr><td valign="top">{above}
             <h{level} style="font-size:{size}px;line-height:1.25;margin:0 0 6px"><a href="{url}" class="link"
-             style="color:{accent};text-decoration:none">{story.LabelHeadline(site)}</a></h{level}>
-            <p style="font-size:16px;margin:0">{BodyView.Truncate(story.Standfirst ?? "", 300)}</p>
+             style="color:{accent};text-decoration:none">{shown.LabelledHeadline}</a></h{level}>
+            <p style="font-size:16px;margin:0">{BodyView.Truncate(shown.Standfirst ?? "", 300)}</p>
             </td>{beside}</tr></table>
 
             """
@@ -110,7 +112,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
             $"""
             {Whisper(SafeHtml.Format($"{Strings.MailCorrection} {FirstSent}"))}
             <h1 dir="auto" style="font-size:24px;line-height:1.25">{message.Subject}</h1>
-            <p dir="auto">{message.Summary}</p>
+            {message.Summary.Split('\n').Select(note => SafeHtml.Format($"<p dir=\"auto\">{note}</p>"))}
             {RenderButton(message.Url, Strings.ReadOnline)}
             """
         );

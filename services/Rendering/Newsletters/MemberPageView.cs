@@ -210,7 +210,7 @@ internal sealed class MemberPageView(PageContext context, AccountView view, IRea
 
     private SafeHtml RenderHeadline(string? id) =>
         stories.FirstOrDefault(story => story.Id == id) is { } article
-            ? RenderLink(article.Path!, article.Headline)
+            ? RenderLink(article.Path!, new Presentation(article, Strings).Headline)
             : SafeHtml.None;
 
     private SafeHtml RenderGift(GiftLink gift) =>

@@ -51,13 +51,17 @@ internal sealed class MessageRenderer(
                 new CancellationView(site.Value, edition.Strings).RenderReceipt(cancelled)
             );
         if (order.Kind == MessageKind.Digest)
-            return CreateDigest(view, await FindPublicAsync(order.ArticleIds, cancellation));
+            return CreateDigest(
+                view,
+                (await FindAsync(order.ArticleIds, cancellation)).FindAll(Retractions.MayBePromoted)
+            );
         var article = order.Draft ?? await model.FindAsync(order.ArticleIds[0], cancellation);
         if (article is null || article.Version < order.MinVersion)
             return null;
         if (order.Kind == MessageKind.Correction)
             return CreateCorrection(view, edition.Strings, article, order);
-        if (article.Status != ArticleStatus.Published)
+        // A person orders a mail, but the site decides on a notification by itself.
+        if (article.Status != ArticleStatus.Published || (order.Token is null && !article.MayBePromoted()))
             return null;
         var brief = Describe(article);
         if (AccessLevels.Admit(article.RestrictedTo ?? [], order.Levels))
@@ -80,8 +84,8 @@ internal sealed class MessageRenderer(
 
     private RenderedMessage Describe(Article article) =>
         new(
-            article.LabelHeadline(site.Value),
-            BodyView.Truncate(FeedContent.SummaryOf(article), SummaryLength),
+            Presentation.Create(article, site.Value).LabelledHeadline,
+            BodyView.Truncate(Presentation.Create(article, site.Value).Summary, SummaryLength),
             site.Value.AddressOf(article.Path!),
             [article.Id]
         )
@@ -125,13 +129,24 @@ internal sealed class MessageRenderer(
             )
             : Describe(article) with
             {
-                Subject = $"{NotesView.GetName(note!.Kind, strings)}: {article.Headline}",
-                Summary = note.Text,
+                Subject = new Presentation(article, strings).GetNoteTitle(note!),
+                Summary = JoinNotes(article, note!, order.NotesSince, strings),
             };
         return view.Complete(message, view.Correct(message));
 
         bool IsOrdered(string key) =>
             order.Fingerprint is null || order.Fingerprint == CorrectionKey.GetFingerprint(key, order.Token is null);
+    }
+
+    // The ordered note may build on earlier corrections that nobody has sent to this reader.
+    private static string JoinNotes(Article article, ArticleNote ordered, DateTimeOffset? since, UiStrings strings)
+    {
+        var lacking = article
+            .Notes.TakeWhile(note => note != ordered)
+            .Where(note => note.Time > since && note.Kind != ArticleNoteKind.Update)
+            .Reverse()
+            .Select(note => $"{NotesView.GetName(note.Kind, strings)}: {note.Text}");
+        return string.Join('\n', lacking.Prepend(ordered.Text));
     }
 
     // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.

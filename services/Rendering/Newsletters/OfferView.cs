@@ -34,6 +34,7 @@ internal sealed class OfferView(PageContext context, AccountView view, Article? 
             {
                 view,
                 article,
+                Headline = article is null ? null : new Presentation(article, Strings).LabelledHeadline,
                 Chosen,
                 Held = held.Distinct().ToList(),
                 Choice = RenderChoice(),

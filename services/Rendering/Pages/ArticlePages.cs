@@ -20,6 +20,7 @@ internal sealed class ArticlePages(
     ThemeLists themeLists,
     MessagePages messages,
     SponsorCatalog sponsors,
+    CanonicalUrls canonicalUrls,
     IOptions<SiteOptions> site
 )
 {
@@ -158,7 +159,7 @@ internal sealed class ArticlePages(
             context = context with { IsPreview = true, OtherAddresses = [] };
         var similar = await relatedTask;
         var related = (similar ?? [])
-            .Where(other => other.Status == ArticleStatus.Published)
+            .Where(Retractions.MayBePromoted)
             .ExceptBy(sameStory.Select(other => other.Id), other => other.Id)
             .Take(MaxRelated)
             .ToList();
@@ -182,6 +183,7 @@ internal sealed class ArticlePages(
             },
             variant
         );
+        view = view with { CanonicalUrl = await canonicalUrls.FindOverrideAsync(article, cancellation) };
         view = await themeLists.AddAsync(context, view, null, cancellation);
         return PageResponse.FromPage(context, view) with
         {
@@ -220,7 +222,7 @@ internal sealed class ArticlePages(
     ) =>
         [
             .. (await model.ListArticlesAsync(edition.ListName, 0, CandidatesForNewest, bodies: false, cancellation))
-                .Where(other => other.Id != article.Id && other.Language == article.Language)
+                .Where(other => other.Id != article.Id && other.Language == article.Language && other.MayBePromoted())
                 .DistinctBy(other => other.Story ?? other.Id)
                 .Where(other => other.Story is null || other.Story != article.Story)
                 .Take(MaxRelated),

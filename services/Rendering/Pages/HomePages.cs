@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
@@ -57,7 +58,7 @@ internal sealed class HomePages(
                 [
                     (edition.ListName, CandidatesForHome),
                     (ListNames.Pins(edition.Segment), MaxPins),
-                    (ListNames.Breaking(edition.Segment), 1),
+                    (ListNames.Breaking(edition.Segment), BreakingView.Candidates),
                     .. contexts
                         .OrderNavigation(hasStoryBlocks ? [] : subsections)
                         .Select(section => (section.Address, BandPlan.MostInSection + HomeView.MostOnFront)),
@@ -66,7 +67,7 @@ internal sealed class HomePages(
         );
         var newest = lists[0];
         var pinned = lists[1];
-        var sectionArticles = lists.Skip(3).ToList();
+        var sectionArticles = lists.Skip(3).Select(SelectPromotable).ToList();
         var context = contexts.Build(edition, subsections, lists[2]) with
         {
             Theme = theme,
@@ -74,7 +75,7 @@ internal sealed class HomePages(
             MostRead = await mostRead.FindAsync(edition, cancellation),
             LiveUpdates = await LiveBlogUpdates.FindAsync(
                 model,
-                front.Articles.Concat(lists.SelectMany(list => list)),
+                front.Articles.Concat(newest).Concat(pinned).Concat(sectionArticles.SelectMany(list => list)),
                 cancellation
             ),
             IsPreview = contexts.IsPreview || front.IsPreview,
@@ -101,6 +102,9 @@ internal sealed class HomePages(
             Tags = [PageTags.Home, .. front.Tags, .. PageTags.ForList(shown, context)],
         };
     }
+
+    private static IReadOnlyList<Article> SelectPromotable(IReadOnlyList<Article> articles) =>
+        [.. articles.Where(Retractions.MayBePromoted)];
 
     // The masthead has the date.
     private DateTimeOffset FindNextDay(DateTimeOffset now)

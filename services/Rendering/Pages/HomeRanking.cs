@@ -17,6 +17,7 @@ internal static class HomeRanking
     public static IReadOnlyList<Article> Rank(IEnumerable<Article> articles, Func<string, int> weight) =>
         [
             .. articles
+                .Where(article => article.MayBePromoted() || article.Pin is not null)
                 .DistinctBy(article => article.Id)
                 .OrderBy(article => article.Pin ?? int.MaxValue)
                 .ThenByDescending(article =>

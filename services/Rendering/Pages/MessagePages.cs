@@ -22,15 +22,18 @@ internal sealed class MessagePages(
     private PublicationProfile Publication => PublicationProfile.For(site.Value);
 
     /// <summary>404 with the newest headlines, or 503 while the read model is incomplete.</summary>
-    public async Task<PageResponse> NotFoundAsync(Edition edition, CancellationToken cancellation) =>
-        updater.IsComplete
-            ? RenderMessage(
-                await contexts.BuildAsync(edition, cancellation),
-                StatusCodes.Status404NotFound,
-                strings => (strings.MissingTitle, strings.MissingText),
-                await model.ListArticlesAsync(edition.ListName, 0, NewestOnMissing, bodies: false, cancellation)
-            )
-            : Unavailable();
+    public async Task<PageResponse> NotFoundAsync(Edition edition, CancellationToken cancellation)
+    {
+        if (!updater.IsComplete)
+            return Unavailable();
+        var newest = await model.ListArticlesAsync(edition.ListName, 0, NewestOnMissing, bodies: false, cancellation);
+        return RenderMessage(
+            await contexts.BuildAsync(edition, cancellation),
+            StatusCodes.Status404NotFound,
+            strings => (strings.MissingTitle, strings.MissingText),
+            [.. newest.Where(Retractions.MayBePromoted)]
+        );
+    }
 
     /// <summary>404, or 503 while the read model is incomplete, in the first edition.</summary>
     public Task<PageResponse> NotFoundAsync(CancellationToken cancellation) =>

@@ -25,9 +25,7 @@ internal sealed class MostReadArticles(IReadModel model, ReadRanking ranking)
         if (ranking.Order is not { Count: >= Fewest } order)
             return [];
         var articles = (await model.FindAsync([.. order.Take(Candidates)], cancellation))
-            .Where(article =>
-                article.Status == ArticleStatus.Published && SectionAddresses.EditionOf(article) == edition.Segment
-            )
+            .Where(article => article.MayBePromoted() && SectionAddresses.EditionOf(article) == edition.Segment)
             .Take(MostOnPage)
             .ToList();
         return articles.Count < Fewest ? [] : articles;

@@ -31,8 +31,6 @@ internal sealed class PageContextBuilder(
     // The menu is part of every page, and so must stay small.
     public const int MostInMenu = 60;
 
-    private static readonly TimeSpan MaxAgeOfBreaking = TimeSpan.FromHours(6);
-
     private readonly ConcurrentDictionary<string, IReadOnlyList<Section>> lastSections = new(StringComparer.Ordinal);
 
     /// <summary>The theme of unsaved options: see <see cref="SettingsPreviewer"/>.</summary>
@@ -50,7 +48,13 @@ internal sealed class PageContextBuilder(
     {
         var (sections, breaking) = (
             model.ListNavigationAsync(edition.Root, OutermostSections, cancellation),
-            model.ListArticlesAsync(ListNames.Breaking(edition.Segment), 0, 1, bodies: false, cancellation)
+            model.ListArticlesAsync(
+                ListNames.Breaking(edition.Segment),
+                0,
+                BreakingView.Candidates,
+                bodies: false,
+                cancellation
+            )
         );
         return Build(edition, await sections, await breaking);
     }
@@ -78,7 +82,7 @@ internal sealed class PageContextBuilder(
             ListSubsections = menus.List,
             OtherAddresses = mirrors.Addresses,
             Now = time.GetUtcNow(),
-            Breaking = breaking.FirstOrDefault(article => time.GetUtcNow() - article.FirstPublished < MaxAgeOfBreaking),
+            Breaking = BreakingView.Choose(breaking, time.GetUtcNow()),
         };
     }
 

@@ -141,12 +141,12 @@ internal static class PageTags
                     article.Status == ArticleStatus.Withdrawn ? PageChangeKind.Withdrawn
                     : article.Version > firstPublicVersion ? PageChangeKind.Updated
                     : PageChangeKind.New,
-                Headline = article.Headline,
+                Headline = new Presentation(article, UiStrings.FindOrEnglish(article.Language)).Headline,
                 Path = article.Path!,
                 Language = article.Language,
                 Note = FindNote(article) is { } note ? BodyView.Truncate(note.Text, MaxNote) : null,
                 Tags =
-                    article.Urgency <= UrgentThreshold
+                    article.Urgency <= UrgentThreshold && !article.IsRetracted()
                         ? [.. GetChanges(stored), ForUrgent(SectionAddresses.EditionOf(article))]
                         : GetChanges(stored),
             };

@@ -26,6 +26,7 @@ internal sealed class SitePages(
     PageContextBuilder contexts,
     MessagePages messages,
     SponsorCatalog sponsors,
+    CanonicalUrls canonicalUrls,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options
 )
@@ -70,6 +71,7 @@ internal sealed class SitePages(
         {
             var context = await contexts.BuildAsync(edition, cancellation);
             var view = await themeLists.AddAsync(context, HousePageView.Render(context, housePage), null, cancellation);
+            view = view with { CanonicalUrl = await canonicalUrls.FindOverrideAsync(housePage, cancellation) };
             return PageResponse.FromPage(context, view) with
             {
                 Tags = [PageTags.House, PageTags.ForSection(address[1..])],

@@ -64,7 +64,7 @@ internal sealed record StoredVersion(Article Article, IReadOnlyList<string> List
             article.Urgency == 1,
             string.Join('/', article.Section),
             (string.Join(' ', article.RestrictedTo ?? []), article.SponsoredBy),
-            (article.Kind, article.LiveEnded, article.Notes.Count),
+            (article.Kind, article.LiveEnded, article.Notes.Count, article.FindRetraction()?.Text),
             (article.FirstPublished, article.Videos.FirstOrDefault()?.Duration, article.Pictures.Count),
             article.Videos.FirstOrDefault()?.Playback?.Duration
         );

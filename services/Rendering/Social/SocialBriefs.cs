@@ -2,7 +2,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
@@ -32,10 +31,11 @@ internal static class SocialBriefs
             .OrderByDescending(note => note.Kind == ArticleNoteKind.Retraction);
         var restricted = article.Restricted?.Pictures.Select(one => one.MediaId) ?? [];
         var free = article.Pictures.Append(picture).Select(one => one?.MediaId);
-        return new(article.Headline, article.Language, icon)
+        var story = new Presentation(article, strings);
+        return new(story.Headline, article.Language, icon)
         {
-            Standfirst = article.Standfirst,
-            SponsorLabel = SponsorLabel.Find(article, strings),
+            Standfirst = article.IsRetracted() ? null : article.Standfirst,
+            SponsorLabel = story.Sponsorship,
             Notes = [.. notes.Select(note => $"{NotesView.GetName(note.Kind, strings)}: {note.Text}")],
             RestrictedPictureIds = [.. restricted.Except(free).OfType<string>()],
             PictureId = picture?.MediaId,

@@ -1,7 +1,7 @@
 using System.Xml;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
-using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Syndication;
 
@@ -56,7 +56,11 @@ internal static class AtomFeedWriter
         xml.WriteStartElement("entry", XmlDocumentWriter.AtomNamespace);
         Language(xml, article.Language);
         xml.WriteText("id", feed.IdOf(article), XmlDocumentWriter.AtomNamespace);
-        xml.WriteText("title", article.LabelHeadline(feed.Site), XmlDocumentWriter.AtomNamespace);
+        xml.WriteText(
+            "title",
+            Presentation.Create(article, feed.Site).LabelledHeadline,
+            XmlDocumentWriter.AtomNamespace
+        );
         xml.WriteEmptyElement(
             "link",
             XmlDocumentWriter.AtomNamespace,
@@ -84,7 +88,7 @@ internal static class AtomFeedWriter
         foreach (var category in FeedContent.CategoriesOf(article))
             xml.WriteEmptyElement("category", XmlDocumentWriter.AtomNamespace, ("term", category));
         xml.WriteText("rights", article.Source.Rights, XmlDocumentWriter.AtomNamespace);
-        xml.WriteText("summary", FeedContent.SummaryOf(article), XmlDocumentWriter.AtomNamespace);
+        xml.WriteText("summary", Presentation.Create(article, feed.Site).Summary, XmlDocumentWriter.AtomNamespace);
         if (FeedBodyWriter.Write(feed, article) is { } body)
         {
             xml.WriteStartElement("content", XmlDocumentWriter.AtomNamespace);

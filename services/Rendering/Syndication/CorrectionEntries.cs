@@ -28,7 +28,7 @@ internal static class CorrectionEntries
             Version = article.Version,
             Language = note.Language,
             Section = article.Section,
-            Headline = $"{NotesView.GetName(note.Kind, UiStrings.FindOrEnglish(language))}: {article.Headline}",
+            Headline = new Presentation(article, UiStrings.FindOrEnglish(language)).GetNoteTitle(note),
             Standfirst = note.Text,
             Body = $"<p>{WebUtility.HtmlEncode(note.Text)}</p>",
             FirstPublished = note.Time,

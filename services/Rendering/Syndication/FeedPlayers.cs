@@ -23,7 +23,7 @@ internal static class FeedPlayers
             if (ChannelView.Find(site, link) is { } channel)
                 return WriteLink(site.AddressOf(channel.GetPath(site)), channel.Name, null, SafeHtml.None).ToString();
             var audio = article.Audio.FirstOrDefault(one => PlacedRecordings.Matches(link, one.Address, one.MediaId));
-            return audio is null ? null : Write(article, audio).ToString();
+            return audio is null ? null : Write(site, article, audio).ToString();
         });
 
     /// <summary>The recordings that have no place in the text.</summary>
@@ -35,7 +35,7 @@ internal static class FeedPlayers
         var audio = article.Audio.Where(file => !PlacedRecordings.Contains(article.Body, file.Address, file.MediaId));
         return SafeHtml.Join([
             .. videos.Select(video => Write(site, article, video)),
-            .. audio.Select(file => Write(article, file)),
+            .. audio.Select(file => Write(site, article, file)),
         ]);
     }
 
@@ -43,7 +43,7 @@ internal static class FeedPlayers
     {
         if (SafeUrl.RequireHttp(video.Address) is not { } url)
             return SafeHtml.None;
-        var words = video.Title ?? video.Caption ?? article.Headline;
+        var words = video.Title ?? video.Caption ?? Presentation.Create(article, site).Headline;
         var poster = PictureView.FindPoster(video);
         var picture = SafeHtml.If(PictureView.HasOwnCopy(poster), () =>
             SafeHtml.Format(
@@ -53,10 +53,13 @@ internal static class FeedPlayers
         return WriteLink(url, words, video.Credit, picture);
     }
 
-    private static SafeHtml Write(Article article, AudioFile audio) =>
-        SafeUrl.RequireHttp(audio.Address) is { } url
-            ? WriteLink(url, audio.Title ?? audio.Caption ?? article.Headline, audio.Credit, SafeHtml.None)
-            : SafeHtml.None;
+    private static SafeHtml Write(SiteOptions site, Article article, AudioFile audio)
+    {
+        if (SafeUrl.RequireHttp(audio.Address) is not { } url)
+            return SafeHtml.None;
+        var words = audio.Title ?? audio.Caption ?? Presentation.Create(article, site).Headline;
+        return WriteLink(url, words, audio.Credit, SafeHtml.None);
+    }
 
     private static SafeHtml WriteLink(string url, string words, string? credit, SafeHtml picture)
     {

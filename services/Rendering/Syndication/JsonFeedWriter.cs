@@ -3,7 +3,6 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Syndication;
@@ -79,13 +78,13 @@ internal static class JsonFeedWriter
 
     private static void Item(Utf8JsonWriter json, FeedContent feed, Article article, string? text)
     {
-        var summary = BodyView.Truncate(FeedContent.SummaryOf(article), 500);
+        var summary = BodyView.Truncate(Presentation.Create(article, feed.Site).Summary, 500);
         json.WriteStartObject();
         json.WriteString("id", feed.IdOf(article));
         json.WriteString("url", feed.Site.AddressOf(article.Path!));
         if (SafeUrl.RequireHttp(article.Source.Address) is { } source)
             json.WriteString("external_url", source);
-        json.WriteString("title", article.LabelHeadline(feed.Site));
+        json.WriteString("title", Presentation.Create(article, feed.Site).LabelledHeadline);
         // JSON Feed requires one of the two.
         if (text is not null)
             json.WriteString("content_html", text);

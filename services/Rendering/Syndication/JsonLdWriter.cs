@@ -44,14 +44,16 @@ internal static class JsonLdWriter
     )
     {
         var address = site.AddressOf(article.Path!);
+        var story = Presentation.Create(article, site);
         var thing = CreateObject(
             ("@context", "https://schema.org"),
             ("@type", posts.IsEmpty ? "NewsArticle" : "LiveBlogPosting"),
             ("@id", site.AddressOf("/articles/" + article.Id)),
             ("url", address),
             ("mainEntityOfPage", CreateObject(("@type", "WebPage"), ("@id", address))),
-            ("headline", article.Headline),
-            ("description", Text(BodyView.Truncate(FeedContent.SummaryOf(article), 300))),
+            ("headline", story.Headline),
+            ("description", Text(BodyView.Truncate(story.Summary, 300))),
+            ("creativeWorkStatus", article.IsRetracted() ? "Retracted" : null),
             ("image", List(PictureUrls.ForSearch(site, article).Select(image => Image(image.Address, image.Picture)))),
             ("datePublished", article.FirstPublished.ToRfc3339()),
             ("dateModified", article.Updated.ToRfc3339()),
@@ -86,7 +88,7 @@ internal static class JsonLdWriter
             ("video", List(article.Videos.Select(video => Video(site, article, video)).OfType<JsonNode>()))
         );
         if (!posts.IsEmpty)
-            foreach (var (name, value) in LiveBlog(article, posts, address))
+            foreach (var (name, value) in LiveBlog(article, story.Headline, posts, address))
                 thing.Add(name, value);
         return thing;
     }
@@ -103,6 +105,7 @@ internal static class JsonLdWriter
     // place is the dateline, else this page.
     private static IEnumerable<(string Name, JsonNode? Value)> LiveBlog(
         Article article,
+        string headline,
         LivePostList list,
         string address
     ) =>
@@ -114,7 +117,7 @@ internal static class JsonLdWriter
                 "about",
                 CreateObject(
                     ("@type", "Event"),
-                    ("name", article.Headline),
+                    ("name", headline),
                     ("startDate", article.FirstPublished.ToRfc3339()),
                     (
                         "location",
@@ -253,13 +256,11 @@ internal static class JsonLdWriter
             return null;
         var still = PictureUrls.FindPoster(site, article, video)
             ?? site.AddressOf(PublicationProfile.For(site).Icons.Large.Path);
+        var story = Presentation.Create(article, site);
         return CreateObject(
             ("@type", "VideoObject"),
-            ("name", Text(video.Title) ?? article.Headline),
-            (
-                "description",
-                Text(video.Caption) ?? Text(BodyView.Truncate(FeedContent.SummaryOf(article), 300)) ?? article.Headline
-            ),
+            ("name", story.Mark(Text(video.Title) ?? article.Headline)),
+            ("description", Text(video.Caption) ?? Text(BodyView.Truncate(story.Summary, 300)) ?? story.Headline),
             ("thumbnailUrl", List([still])),
             ("uploadDate", article.FirstPublished.ToRfc3339()),
             (

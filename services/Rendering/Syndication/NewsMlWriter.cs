@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Xml;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Syndication;
@@ -86,6 +85,11 @@ internal static class NewsMlWriter
     {
         var isWhole = feed.Syndication.MayCarryWhole(article.Source.Name);
         StartItem(xml, feed, article, feed.IdOf(article), "text");
+        if (Presentation.Create(article, feed.Site).Retraction is { } retraction)
+        {
+            Text(xml, "edNote", retraction);
+            xml.WriteEmptyElement("signal", Namespace, ("qcode", "sig:correction"));
+        }
         foreach (var medium in media)
             xml.WriteEmptyElement("link", Namespace, ("rel", "irel:seeAlso"), ("residref", medium.Guid));
         xml.WriteEndElement();
@@ -101,7 +105,7 @@ internal static class NewsMlWriter
         foreach (var topic in article.Topics)
             Named(xml, "subject", topic);
         Text(xml, "dateline", article.Dateline);
-        Text(xml, "headline", article.LabelHeadline(feed.Site));
+        Text(xml, "headline", Presentation.Create(article, feed.Site).SponsoredHeadline);
         WithRole(xml, "description", "drol:summary", isWhole ? article.Standfirst : FeedContent.SummaryOf(article));
         xml.WriteEndElement();
         if (isWhole && FeedBodyWriter.WriteText(feed.Site, article) is { Length: > 0 } body)

@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 
@@ -77,7 +76,7 @@ internal static class NinjsWriter
         WriteText(json, "located", article.Dateline);
         WriteText(json, "by", string.Join(", ", article.Bylines.Select(byline => byline.Name)));
         WriteList(json, "people", article.Bylines, byline => WriteNamed(json, byline.Name, "author"));
-        WriteValues(json, "headlines", [("main", article.LabelHeadline(feed.Site))]);
+        WriteValues(json, "headlines", [("main", Presentation.Create(article, feed.Site).SponsoredHeadline)]);
         WriteValues(
             json,
             "descriptions",

@@ -4,7 +4,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -100,14 +100,15 @@ internal sealed class PodcastFeed(
             return;
         var type = FindType(audio)!;
         xml.WriteStartElement("item");
-        xml.WriteTitle(article.LabelHeadline(scope.Site));
+        var story = Presentation.Create(article, scope.Site);
+        xml.WriteTitle(story.LabelledHeadline);
         xml.WriteText("link", scope.GetUrl(article.Path!));
         xml.WriteStartElement("guid");
         xml.WriteAttributeString("isPermaLink", "false");
         xml.WriteString(article.Id);
         xml.WriteEndElement();
         xml.WriteText("pubDate", article.FirstPublished.ToRfc822());
-        xml.WriteDescription(article.Standfirst ?? article.Headline);
+        xml.WriteDescription(story.Retraction ?? article.Standfirst ?? story.Headline);
         var size = audio.Size > 0 ? audio.Size : audio.FoundSize;
         xml.WriteEmptyElement("enclosure", null, ("url", scope.Move(address)), ("length", size ?? 0), ("type", type));
         if (audio.Duration is { } seconds)

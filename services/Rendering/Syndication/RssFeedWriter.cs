@@ -1,6 +1,6 @@
 using System.Xml;
 using Broadsheet.Contracts;
-using Broadsheet.Rendering.Sponsors;
+using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Syndication;
 
@@ -39,7 +39,7 @@ internal static class RssFeedWriter
     private static void Item(XmlWriter xml, FeedContent feed, Article article)
     {
         xml.WriteStartElement("item");
-        xml.WriteTitle(article.LabelHeadline(feed.Site));
+        xml.WriteTitle(Presentation.Create(article, feed.Site).LabelledHeadline);
         xml.WriteText("link", feed.Site.AddressOf(article.Path!));
         xml.WriteStartElement("guid");
         // A former address may no longer lead here.
@@ -52,7 +52,7 @@ internal static class RssFeedWriter
             xml.WriteText("creator", byline.Name, Dublin);
         foreach (var category in FeedContent.CategoriesOf(article))
             xml.WriteText("category", category);
-        xml.WriteDescription(FeedContent.SummaryOf(article));
+        xml.WriteDescription(Presentation.Create(article, feed.Site).Summary);
         if (FeedBodyWriter.Write(feed, article) is { } body)
             xml.WriteText("encoded", body, Content);
         // At most one (RSS best practices). Where its length in bytes is unknown they recommend 0.

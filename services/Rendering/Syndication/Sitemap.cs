@@ -1,6 +1,7 @@
 using System.Xml;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Syndication;
@@ -84,7 +85,7 @@ internal static class Sitemap
             xml.WriteText("language", NewsLanguage(news.Language), News);
             xml.WriteEndElement();
             xml.WriteText("publication_date", news.FirstPublished.ToRfc3339(), News);
-            xml.WriteText("title", news.Headline, News);
+            xml.WriteText("title", Presentation.Create(news, site).Headline, News);
             xml.WriteEndElement();
         }
         xml.WriteEndElement();

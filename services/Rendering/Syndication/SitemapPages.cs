@@ -16,6 +16,7 @@ internal sealed partial class SitemapPages(
     ReadModelUpdater updater,
     MessagePages messages,
     StaticPageCatalog staticPages,
+    CanonicalUrls canonicalUrls,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -86,12 +87,13 @@ internal sealed partial class SitemapPages(
             Sitemap.MaxArticles,
             cancellation
         );
+        var indexable = await SelectIndexableAsync(articles, cancellation);
         return articles.Count == 0
             ? await messages.NotFoundAsync(cancellation)
             : ToResponse(
                 Sitemap.WritePages(
                     site.Value,
-                    SelectIndexable(articles)
+                    indexable
                         .Select(article => (article.Path!, (DateTimeOffset?)article.Updated))
                         .DefaultIfEmpty(("/", null))
                 )
@@ -120,7 +122,7 @@ internal sealed partial class SitemapPages(
                         .Select(file => ($"/sitemap-news-{file}.xml", (DateTimeOffset?)null))
                 )
             );
-        if (SelectIndexable(articles) is [_, ..] news)
+        if (await SelectIndexableAsync(articles, cancellation) is [_, ..] news)
             return ToResponse(Sitemap.WriteNews(site.Value, news));
         return number > 1 && articles.Count == 0
             ? await messages.NotFoundAsync(cancellation)
@@ -137,25 +139,23 @@ internal sealed partial class SitemapPages(
                 found.Add(("/" + SectionAddresses.Encode(section.Address), section.Latest));
                 open.Enqueue(section.Address);
             }
-        return
-        [
-            .. found.UnionBy(
-                staticPages
-                    .List()
-                    .Where(page => page.Stored is null or { NoIndex: null, CanonicalUrl: null })
-                    .Select(page => (page.Path, Changed: page.Updated)),
-                page => page.Path
-            ),
-        ];
+        foreach (var page in staticPages.List().Where(page => page.Stored?.NoIndex is null))
+            if (await canonicalUrls.FindOverrideAsync(page, cancellation) is null)
+                found.Add((page.Path, page.Updated));
+        return [.. found.DistinctBy(page => page.Path)];
     }
 
-    private List<Article> SelectIndexable(IEnumerable<Article> articles) =>
-        [
-            .. articles.Where(article =>
-                article.NoIndex is null
-                && (article.CanonicalUrl is null || article.CanonicalUrl == site.Value.AddressOf(article.Path!))
-            ),
-        ];
+    private async Task<List<Article>> SelectIndexableAsync(
+        IEnumerable<Article> articles,
+        CancellationToken cancellation
+    )
+    {
+        var indexable = new List<Article>();
+        foreach (var article in articles.Where(article => article.NoIndex is null))
+            if (await canonicalUrls.FindOverrideAsync(article, cancellation) is null)
+                indexable.Add(article);
+        return indexable;
+    }
 
     private static int FilesOf(int count, int length) => (count + length - 1) / length;
 

@@ -46,6 +46,7 @@ internal static class ArticleView
             strings,
             new
             {
+                Retraction = NotesView.RenderRetraction(article, strings),
                 article.Dateline,
                 Body = PaidLinks.Mark(text, article, context.Site),
                 Paywall = PaywallView.Render(context, article, variant, strings),
@@ -60,6 +61,7 @@ internal static class ArticleView
         var summary = article.Standfirst is { Length: > 0 } standfirst
             ? standfirst
             : BodyView.Excerpt(PlacedRecordings.RemoveUnnamed(article.Body), DescriptionLength);
+        var story = new Presentation(article, strings);
         var teaserStyle = article.Restricted is null ? null : PaywallView.Style;
         var responses = CommentLinks.RenderBelow(article, context, strings);
         return new WebPage
@@ -67,10 +69,10 @@ internal static class ArticleView
             Strings = strings,
             Frames = embeds.Frames,
             HasChannel = players.HasChannel,
-            Title = article.MetaTitle ?? article.Headline,
+            Title = story.Mark(article.MetaTitle ?? article.Headline),
             CanonicalUrl = article.CanonicalUrl,
             NoIndex = article.NoIndex is true,
-            Description = article.MetaDescription ?? BodyView.Truncate(summary, DescriptionLength),
+            Description = story.Retraction ?? article.MetaDescription ?? BodyView.Truncate(summary, DescriptionLength),
             Path = context.IsPreview ? null : article.Path,
             Section = SectionAddresses.ForArticle(article),
             Translations = ListTranslations(article, related),
@@ -102,9 +104,10 @@ internal static class ArticleView
         var isOwn =
             source.Address is null && (context.Site.IsOwnName(source.Name) || source.Name == context.Edition.Name);
         var language = PageLayout.LangAttributes(article.Language);
+        var story = new Presentation(article, strings);
         return new()
         {
-            Headline = article.Headline,
+            Headline = story.Headline,
             Standfirst = FindOwnStandfirst(article),
             Attributes = SafeHtml.Format($"{language} data-id=\"{article.Id}\" data-version=\"{article.Version}\""),
             Label = CardView.FindLabel(article, strings, sections[0].Name),
@@ -120,7 +123,7 @@ internal static class ArticleView
             Notes = NotesView.Render(article, strings, isOwnPage: true),
             NotesLink = NotesView.Link(article, strings),
             Topics = LinkView.ListTopics(article, context),
-            Sponsorship = SponsorLabel.Find(article, strings),
+            Sponsorship = story.Sponsorship,
             Template = article.Template,
             Source = isOwn ? null : LinkView.ForSource(source, article),
             Rights = string.IsNullOrWhiteSpace(source.Rights) || source.Rights == source.Name ? null : source.Rights,
@@ -169,11 +172,11 @@ internal static class ArticleView
         UiStrings strings
     ) =>
         related
-            .SameStory.Where(other => other.Language == article.Language)
+            .SameStory.Where(other => other.Language == article.Language && other.MayBePromoted())
             .Take(MostInStory)
             .Select(other => new CoverageModel
             {
-                Headline = other.LabelHeadline(strings),
+                Headline = new Presentation(other, strings).LabelledHeadline,
                 Url = other.Path!,
                 Source = other.Source.Name == article.Source.Name ? null : other.Source.Name,
                 Published = new(other.FirstPublished, strings),

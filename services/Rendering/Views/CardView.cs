@@ -3,7 +3,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Rendering.Sponsors;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -22,16 +21,17 @@ internal static class CardView
         var address = SectionAddresses.ForArticle(article);
         var section = article.Section is [var only] ? context.Publication.NameOf(address, only) : article.Section[^1];
         var layout = CreateLayout(article, context, style, section);
+        var story = new Presentation(article, strings);
         return new()
         {
-            Headline = article.Headline,
-            LabelledHeadline = article.LabelHeadline(strings),
+            Headline = story.Headline,
+            LabelledHeadline = story.LabelledHeadline,
             Url = article.Path!,
             Lang = PageLayout.LangAttributes(article.Language, strings),
             Label = FindLabel(article, strings, layout.HasSection ? section : null),
-            Standfirst = string.IsNullOrWhiteSpace(article.Standfirst)
+            Standfirst = string.IsNullOrWhiteSpace(story.Standfirst)
                 ? null
-                : BodyView.Truncate(article.Standfirst, StandfirstLength),
+                : BodyView.Truncate(story.Standfirst, StandfirstLength),
             Picture = FindPicture(article),
             Section = new()
             {
@@ -47,7 +47,7 @@ internal static class CardView
             Layout = layout,
             ListSections = () => LinkView.ListSections(article, context),
             ListTopics = () => LinkView.ListTopics(article, context),
-            Sponsorship = SponsorLabel.Find(article, strings),
+            Sponsorship = story.Sponsorship,
         };
     }
 
@@ -77,7 +77,7 @@ internal static class CardView
     {
         return article switch
         {
-            _ when SponsorLabel.Find(article, strings) is { } label => CreateLabel(label),
+            _ when new Presentation(article, strings).Sponsorship is { } label => CreateLabel(label),
             { Kind: ArticleKind.Live, LiveEnded: null } => CreateLabel(strings.Live, "kind now"),
             { Kind: ArticleKind.Opinion } when section != strings.Opinion => CreateLabel(strings.Opinion),
             { Kind: ArticleKind.Analysis } => CreateLabel(strings.Analysis),

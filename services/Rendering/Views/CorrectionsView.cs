@@ -22,7 +22,7 @@ internal static class CorrectionsView
         var strings = edition.Strings;
         var corrected = articles.Select(article => new
         {
-            article.Headline,
+            new Presentation(article, strings).Headline,
             article.Path,
             Lang = PageLayout.LangAttributes(article.Language, strings),
             Notes = NotesView.Render(article, strings),

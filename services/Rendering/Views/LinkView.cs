@@ -3,7 +3,6 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Site;
 
 namespace Broadsheet.Rendering.Views;
@@ -30,7 +29,11 @@ internal static class LinkView
         };
 
     public static LinkModel ForHeadline(Article article, UiStrings strings) =>
-        Create(article.LabelHeadline(strings), article.Path, PageLayout.LangAttributes(article.Language, strings));
+        Create(
+            new Presentation(article, strings).LabelledHeadline,
+            article.Path,
+            PageLayout.LangAttributes(article.Language, strings)
+        );
 
     public static LinkModel ForSource(Source source, Article article)
     {

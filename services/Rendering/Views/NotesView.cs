@@ -38,6 +38,23 @@ internal static class NotesView
         );
     }
 
+    /// <summary>The notice that stands above the text of a retracted article; empty for any other.</summary>
+    public static SafeHtml RenderRetraction(Article article, UiStrings strings)
+    {
+        if (article.FindRetraction() is not { } note)
+            return SafeHtml.None;
+        return Component.Render(
+            "retraction",
+            strings,
+            new
+            {
+                Time = new TimeModel(note.Time, strings),
+                Lang = PageLayout.LangAttributes(note.Language),
+                Words = note.Text,
+            }
+        );
+    }
+
     // Most screen readers do not announce del and ins, so each gets a hidden label.
     private static SafeHtml LabelChanges(ArticleNote note, UiStrings strings)
     {

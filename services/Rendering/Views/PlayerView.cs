@@ -143,7 +143,7 @@ internal sealed class PlayerView(Article article, SiteOptions site, UiStrings st
             {
                 url,
                 audio.Type,
-                Label = audio.Title ?? audio.Caption ?? article.Headline,
+                Label = audio.Title ?? audio.Caption ?? new Presentation(article, strings).Headline,
                 Caption = JoinWords(audio.Title, audio.Caption),
                 Maker = audio.Credit,
             }

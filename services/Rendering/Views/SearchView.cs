@@ -2,7 +2,6 @@ using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
-using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Templates;
 
 namespace Broadsheet.Rendering.Views;
@@ -190,11 +189,14 @@ internal static class SearchView
 
     private static HitModel CreateHit(ArticleHit hit, Article? article, PageContext context)
     {
-        var sponsor = article is null ? null : SponsorLabel.Find(article, context.Strings);
+        var sponsor = article is null ? null : new Presentation(article, context.Strings).Sponsorship;
+        // The read model may be down, or ahead of the index.
+        var retraction = article?.FindRetraction()?.Text;
+        var prefix = retraction is not null || hit.IsRetracted is true ? Presentation.GetPrefix(context.Strings) : "";
         return new()
         {
-            Headline = RenderMarks(hit.HeadlineHtml),
-            Extract = RenderMarks(hit.ExtractHtml),
+            Headline = SafeHtml.Format($"{prefix}{RenderMarks(hit.HeadlineHtml)}"),
+            Extract = retraction is null ? RenderMarks(hit.ExtractHtml) : SafeHtml.Format($"{retraction}"),
             Url = hit.Path,
             Lang = PageLayout.LangAttributes(hit.Language, context.Strings),
             Sponsorship = sponsor,

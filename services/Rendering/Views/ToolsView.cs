@@ -17,7 +17,7 @@ internal static class ToolsView
             return SafeHtml.None;
         var address = context.Site.AddressOf(article.Path!);
         var link = Uri.EscapeDataString(address);
-        var text = Uri.EscapeDataString(article.Headline);
+        var text = Uri.EscapeDataString(new Presentation(article, strings).Headline);
         var both = $"{text}%20{link}";
         LinkModel[] links =
         [

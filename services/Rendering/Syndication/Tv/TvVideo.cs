@@ -15,7 +15,9 @@ internal sealed record TvVideo
     public required string Id { get; init; }
 
     /// <summary>The article that contains it.</summary>
-    public required Article Article { get; init; }
+    public Article Article => Story.Article;
+
+    public required Presentation Story { get; init; }
 
     public required Video Video { get; init; }
 
@@ -31,23 +33,24 @@ internal sealed record TvVideo
     public required IReadOnlyList<CaptionFile> Captions { get; init; }
 
     /// <summary>Title of the video, else the article's headline.</summary>
-    public string Title => Video.Title is { Length: > 0 } title ? title : Article.Headline;
+    public string Title => Video.Title is { Length: > 0 } title ? Story.Mark(title) : Story.Headline;
 
     /// <summary>Description in at most 200 characters.</summary>
     public string ShortDescription =>
-        BodyView.Truncate(First(Video.Caption, Article.Standfirst, Article.Headline), 200);
+        BodyView.Truncate(First(Story.Retraction, Video.Caption, Article.Standfirst, Story.Headline), 200);
 
     /// <summary>Description in at most 500 characters; null if it is the same as the short one.</summary>
     public string? LongDescription =>
         BodyView.Truncate(
             First(
+                Story.Retraction,
                 string.Join(
                     ' ',
                     new[] { Video.Caption, Article.Standfirst }
                         .Where(text => !string.IsNullOrWhiteSpace(text))
                         .Distinct()
                 ),
-                Article.Headline
+                Story.Headline
             ),
             500
         )
@@ -100,7 +103,7 @@ internal sealed record TvVideo
                 yield return new TvVideo
                 {
                     Id = place == 0 ? article.Id : $"{article.Id}-{place + 1}",
-                    Article = article,
+                    Story = Presentation.Create(article, scope.Site),
                     Video = video,
                     Address = scope.Move(address),
                     Format = playing,
