@@ -93,7 +93,9 @@ internal sealed record SocialAccount(string Id, SocialNetwork Network, RemotePro
 
     /// <summary>Whether its mode posts a new article.</summary>
     public bool Takes(Article article, SiteOptions site) =>
-        Covers(article, site) && (Mode == PostingMode.All || (Mode == PostingMode.Breaking && article.Urgency == 1));
+        !article.IsRetracted()
+        && Covers(article, site)
+        && (Mode == PostingMode.All || (Mode == PostingMode.Breaking && article.Urgency == 1));
 
     public static bool HasEdition(string language, SiteOptions site) =>
         site.EditionFor(language) is not null || language.Split('-')[0] == site.Language.Split('-')[0];

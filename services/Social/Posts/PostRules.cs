@@ -25,6 +25,8 @@ internal static class PostRules
         if (!SectionLimit.Includes(post.Limit, story.Article))
             post = post with { IsChosen = null, Text = null };
         post = post with { Limit = null };
+        if (story.Article.IsRetracted() && post is { Url: null, MayExist: false })
+            post = post with { IsAutomatic = false };
         if (!post.IsWanted || story is { State: ArticleStates.Embargoed, WasPublic: false })
             return post;
         // The other networks are asked what they have got during a gap.

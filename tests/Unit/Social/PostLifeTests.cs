@@ -46,6 +46,22 @@ public sealed class PostLifeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_retraction_marks_the_posts_that_are_out_and_stops_those_that_wait()
+    {
+        Mastodon.Faults.Enqueue(FakeFault.RateLimit);
+        await rig.StoreAsync(article);
+        var retraction = rig.AddNote(article, "It never left.").Notes[0] with { Kind = ArticleNoteKind.Retraction };
+
+        await rig.StoreAsync(article with { Notes = [retraction] });
+        await rig.RunAsync(90);
+
+        Assert.Empty(Mastodon.Posts);
+        Assert.All([Telegram, Bluesky], network =>
+            Assert.Contains("Retraction: " + article.Headline, Find(network).Text)
+        );
+    }
+
+    [Fact]
     public async Task A_post_without_a_picture_leaves_no_card_that_a_correction_would_outdate()
     {
         await rig.StoreAsync(article with { Pictures = [] });
