@@ -24,6 +24,7 @@ internal static class DraftRegistration
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
         services.AddScoped<DraftPreview>().AddScoped<DraftMail>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
+        services.AddScoped<PublishFronts>();
         services.AddScoped<ReviewNotices>();
         services
             .AddScoped<PageDrafts>()

@@ -26,6 +26,7 @@ internal sealed class DraftPublisher(
     QuickFixes fixes,
     SiteChecklist siteChecklist,
     PublishMailer mailer,
+    PublishFronts fronts,
     IngestionClient api,
     Actor actor,
     AuditLog audit,
@@ -50,7 +51,16 @@ internal sealed class DraftPublisher(
         if (checkedDraft.Value is not { } check)
             return checkedDraft.Problem!;
         if (draft.IsPage)
-            return order is { Time: null, FirstPublished: null, Note: null, Newsletter: null, Social: null or [] }
+            return
+                order
+                    is {
+                        Time: null,
+                        FirstPublished: null,
+                        Note: null,
+                        Newsletter: null,
+                        Social: null or [],
+                        FrontHeadlines: null or []
+                    }
                 ? await pages.PublishAsync(draft, check, order)
                 : new Problem(text["publish.error.page"]);
         // The draft's text includes that of its scheduled change, which must not come out early by accident.
@@ -67,12 +77,17 @@ internal sealed class DraftPublisher(
                 return new Problem(text["publish.error.dated"]);
             check.Patch["firstPublished"] = date;
         }
+        if (fronts.Check(order.FrontHeadlines ?? [], time) is { } unplaceable)
+            return unplaceable;
         var poster = new PublishPoster(api, text, check, order.Social ?? []);
         if (await poster.PrepareAsync(time) is { } unpostable)
             return unpostable;
         var sent = await SendAsync(draft, check, order, time);
         if (sent.Ok)
-            sent = sent.Value with { Notice = ChangeReport.JoinNotices(sent.Value.Notice, await poster.FinishAsync()) };
+        {
+            var notice = await fronts.FinishAsync(check.ArticleId, order.FrontHeadlines ?? [], sent.Value.Notice);
+            sent = sent.Value with { Notice = ChangeReport.JoinNotices(notice, await poster.FinishAsync()) };
+        }
         var recorded = sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
         if (order.Newsletter is not { } newsletter || recorded.Value is not { } report)
             return recorded;

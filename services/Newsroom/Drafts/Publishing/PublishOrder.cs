@@ -32,6 +32,9 @@ public sealed record PublishOrder
     /// <summary>A note for readers, as for <c>POST /api/articles/{id}/notes</c>.</summary>
     public JsonObject? Note { get; init; }
 
+    /// <summary>The fronts' own headlines to confirm or reword. They cannot go with a scheduled change.</summary>
+    public IReadOnlyList<FrontHeadline>? FrontHeadlines { get; init; }
+
     /// <summary>The accounts and texts of its social posts. Accounts that it leaves out follow their mode.</summary>
     public IReadOnlyList<SocialChoice>? Social { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -42,17 +43,14 @@ internal sealed partial class SiteChecklist(
             yield return new(text["check.canonicalUrl"], "canonicalUrl", true);
         if (draft.ArticleId is null)
             yield break;
-        foreach (var (id, front) in records.List<Front>(SiteRecordKinds.Front))
-        foreach (var headline in ListOwnHeadlines(front, draft.ArticleId))
+        foreach (var (id, slot) in SlotHeadlines.List(records, draft.ArticleId, time.GetUtcNow()))
             yield return new(
-                text[
-                    "check.frontHeadline",
-                    ("front", id == FrontId.ForHome("") ? text["fronts.home"] : "/" + FrontId.GetAddress(id)),
-                    ("headline", headline)
-                ],
+                text["check.frontHeadline", ("front", PublishFronts.GetName(id, text)), ("headline", slot.Headline)],
                 null,
                 false
             );
+        if (draft.Origin is { } origin && KeepsMetaTitle(DraftArticle.Parse(origin.Article), article))
+            yield return new(text["check.metaTitle", DraftArticle.GetText(article["metaTitle"])], "metaTitle", false);
     }
 
     /// <summary>Warns of a language in which the site has no edition.</summary>
@@ -226,16 +224,8 @@ internal sealed partial class SiteChecklist(
     [GeneratedRegex("(?:/media/|\"mediaId\":\")([0-9a-f]{32})", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex MediumId();
 
-    private IEnumerable<string> ListOwnHeadlines(Front front, string articleId)
-    {
-        var now = time.GetUtcNow();
-        return front
-            .Planned.Where(planned => planned.At > now)
-            .SelectMany(planned => planned.Slots)
-            .Concat(front.GetSlots(now))
-            .Where(slot => slot.ArticleId == articleId && !(slot.Until <= now))
-            .Select(slot => slot.Headline)
-            .OfType<string>()
-            .Distinct();
-    }
+    private static bool KeepsMetaTitle(JsonObject before, JsonObject after) =>
+        after["metaTitle"] is not null
+        && JsonNode.DeepEquals(before["metaTitle"], after["metaTitle"])
+        && !JsonNode.DeepEquals(before["headline"], after["headline"]);
 }

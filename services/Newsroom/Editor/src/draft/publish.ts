@@ -2,6 +2,7 @@ import { find, h } from '../page/dom';
 import { request, RequestError } from '../page/request';
 import { t } from '../page/text';
 import { focusTarget, isPending, waitForPending } from '../text';
+import { readFrontHeadlines, restoreFrontHeadlines, showFrontHeadlines } from './fronts';
 import type { Panel } from './panel';
 import { type PublishReport, showReceipts } from './receipts';
 import { attempt, describe, notify, type Session } from './session';
@@ -91,6 +92,7 @@ export class PublishDialog {
       if (shown !== form) {
         restoreChoices(shown, values);
         restoreSocialChoices(shown, readSocialChoices(form));
+        restoreFrontHeadlines(shown, readFrontHeadlines(form));
       }
       showError(shown, error);
     } finally {
@@ -126,6 +128,7 @@ function showChoice(form: HTMLFormElement): void {
     input.required = when === (input.name === 'time' ? 'later' : 'earlier');
     find(`#publish-${input.name}`).hidden = !input.required;
   }
+  showFrontHeadlines(form, when !== 'later');
   const button = form.querySelector<HTMLElement>('[data-now]');
   if (button) button.textContent = button.dataset[when === 'later' ? 'later' : 'now'] ?? '';
 }
@@ -146,6 +149,7 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     overwrites: values.has('overwrites'),
     newsletter: values.get('newsletter') === '' ? null : values.get('newsletter'),
     social: readSocialChoices(form),
+    frontHeadlines: readFrontHeadlines(form),
     note: text ? { kind: values.get('noteKind'), text, showChanges: values.has('showChanges') } : null,
   };
 }

@@ -1,0 +1,79 @@
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Fronts;
+using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site;
+using Broadsheet.Site.Fronts;
+using Microsoft.Extensions.Options;
+
+namespace Broadsheet.Newsroom.Drafts.Publishing;
+
+/// <summary>Lets a person who corrects an article confirm or reword the headlines that fronts have for it.</summary>
+internal sealed class PublishFronts(
+    SiteRecords records,
+    IngestionClient api,
+    AuditLog audit,
+    Actor actor,
+    UiText text,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
+{
+    /// <summary>The headlines of an article that this person may change.</summary>
+    public List<FrontHeadline> List(string articleId) =>
+        [
+            .. SlotHeadlines
+                .List(records, articleId, time.GetUtcNow())
+                .Where(found => FrontId.IsWithin(found.FrontId, actor.Sections, site.Value))
+                .Select(found => new FrontHeadline(found.FrontId, found.Slot.Headline!)),
+        ];
+
+    /// <summary>Rejects an order before the article changes.</summary>
+    public Problem? Check(IReadOnlyList<FrontHeadline?> headlines, DateTimeOffset? scheduled)
+    {
+        if (headlines.Any(one => one is not { Front: not null, Replaces: not null } || !FrontId.IsValid(one.Front)))
+            return new(text["error.json", "$.frontHeadlines"]);
+        if (headlines.Any(one => one!.Headline?.Length > FrontSlot.MaxHeadline))
+            return new(text["fronts.error.headline", FrontSlot.MaxHeadline]);
+        // The front would tell the news before the article does.
+        return headlines.Count > 0 && scheduled is not null ? new(text["publish.error.frontLater"]) : null;
+    }
+
+    /// <summary>Sends the headlines after the article has changed, and returns the API's notice for a person.</summary>
+    public async Task<string?> FinishAsync(string articleId, IReadOnlyList<FrontHeadline> headlines, string? notice)
+    {
+        var notices = new List<string>();
+        var confirmed = new List<FrontHeadline>();
+        var fronts = SlotHeadlines.List(records, articleId, time.GetUtcNow()).ToLookup(found => found.FrontId);
+        foreach (var one in headlines)
+        {
+            var sent = await api
+                .Fronts.ConfirmHeadlineAsync(one.Front, articleId, one.Replaces, one.Headline)
+                .CatchOutageAsync();
+            if (!sent.Ok)
+            {
+                var reason = text.Translate(sent.Problem).Detail;
+                notices.Add(text["publish.frontUnsaved", ("front", GetName(one.Front, text)), ("reason", reason)]);
+                continue;
+            }
+            confirmed.Add(one);
+            await audit.RecordAsync(actor, "front.changed", sent.Value.Path, FrontOverview.GetUrl(one.Front));
+        }
+        foreach (var front in fronts)
+        {
+            var isConfirmed = front.All(found =>
+                confirmed.Exists(one => one.Front == front.Key && one.Replaces == found.Slot.Headline)
+            );
+            var words = isConfirmed ? "" : text["publish.frontOutdated", GetName(front.Key, text)];
+            notice = notice?.Replace(SlotHeadlines.DescribeOutdated(front.Key), words, StringComparison.Ordinal);
+        }
+        return ChangeReport.JoinNotices([notice?.Trim(), .. notices]);
+    }
+
+    public static string GetName(string frontId, UiText text) =>
+        frontId == FrontId.ForHome("") ? text["fronts.home"] : "/" + FrontId.GetAddress(frontId);
+}

@@ -1,0 +1,35 @@
+import { find } from '../page/dom';
+
+interface FrontHeadline {
+  front: string | undefined;
+  replaces: string | undefined;
+  headline: string | null;
+}
+
+/** Reads PublishFrontFields.razor. A front whose fields are hidden or untouched is left out. */
+export function readFrontHeadlines(form: HTMLFormElement): FrontHeadline[] {
+  return listFronts(form).flatMap(fields => {
+    const headline = findHeadline(fields).value.trim();
+    if (fields.hidden || (headline === '' && !findKept(fields).checked)) return [];
+    const { front, replaces } = fields.dataset;
+    return [{ front, replaces, headline: headline === '' ? null : headline }];
+  });
+}
+
+export function restoreFrontHeadlines(form: HTMLFormElement, headlines: FrontHeadline[]): void {
+  for (const fields of listFronts(form)) {
+    const { front, replaces } = fields.dataset;
+    const typed = headlines.find(one => one.front === front && one.replaces === replaces);
+    findHeadline(fields).value = typed?.headline ?? '';
+    findKept(fields).checked = typed?.headline === null;
+  }
+}
+
+/** A front's headline changes at once, so it cannot go with a scheduled change. */
+export function showFrontHeadlines(form: HTMLFormElement, isNow: boolean): void {
+  for (const fields of listFronts(form)) fields.hidden = !isNow;
+}
+
+const listFronts = (form: HTMLFormElement) => [...form.querySelectorAll<HTMLElement>('[data-front]')];
+const findHeadline = (fields: HTMLElement) => find<HTMLInputElement>('[name=frontHeadline]', fields);
+const findKept = (fields: HTMLElement) => find<HTMLInputElement>('[name=frontKept]', fields);
