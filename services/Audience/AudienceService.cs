@@ -125,8 +125,8 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         services.AddJob<ScheduleFollower>();
         services.AddJob<Statistics>();
 
-        services.AddJob<Dispatcher<MailChannel>>();
-        services.AddJob<Dispatcher<PushChannel>>();
+        services.AddJob<MailDispatcher>();
+        services.AddJob<PushDispatcher>();
         services.AddJob<DigestPlanner>(new("digests", TimeSpan.FromSeconds(30)), (planner, stopping) =>
             planner.RunAsync(stopping)
         );

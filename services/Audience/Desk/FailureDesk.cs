@@ -100,6 +100,7 @@ internal sealed class FailureDesk(
         var query = Recipient.Select(
             id,
             Recipient.ByState.In(states),
+            Recipient.BySkipReason.Is(null),
             Recipient.ById.GreaterThan(Recipient.CreateId(id, after))
         );
         var rows = await recipients.ListAsync(query with { Limit = limit }, default);

@@ -18,8 +18,8 @@ internal sealed class SendingDesk(
     ScheduleFollower follower,
     FailureDesk failures,
     BounceRecorder bounces,
-    Dispatcher<MailChannel> mail,
-    Dispatcher<PushChannel> push,
+    MailDispatcher mail,
+    PushDispatcher push,
     IOptions<SiteOptions> site,
     TimeProvider time
 )

@@ -36,5 +36,11 @@ internal sealed record Device(
     /// <summary>The notifications of that day.</summary>
     public int Count { get; init; }
 
+    /// <summary>Time of the marking of the newest breaking news that it has, or may have.</summary>
+    public DateTimeOffset? LastAlert { get; init; }
+
+    /// <summary>The host and port of its push service.</summary>
+    public string GetService() => new Uri(Endpoint).Authority;
+
     public int CountOn(int day) => day == Day ? Count : 0;
 }

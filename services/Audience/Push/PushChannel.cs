@@ -26,6 +26,8 @@ internal sealed class PushChannel(
     private const int MaxTitle = 140;
     private const int MaxText = 240;
 
+    private const int PageSize = 500;
+
     // A device that is off for longer does not need the news any more.
     private static readonly TimeSpan TimeToLive = TimeSpan.FromHours(4);
 
@@ -59,6 +61,33 @@ internal sealed class PushChannel(
         );
     }
 
+    /// <summary>All devices that want a sending, by push service.</summary>
+    public async Task<ILookup<string, SendingCandidate>> ListByServiceAsync(
+        Sending sending,
+        CancellationToken cancellation
+    ) =>
+        await devices
+            .ScanPagesAsync(cancellation)
+            .Where(device => Wants(device, sending))
+            .ToLookupAsync(
+                device => device.GetService(),
+                device => new SendingCandidate(device.Id),
+                cancellationToken: cancellation
+            );
+
+    /// <summary>Groups some devices by push service. Those that have left have the empty one.</summary>
+    public async Task<ILookup<string, SendingCandidate>> GroupByServiceAsync(
+        List<string> ids,
+        CancellationToken cancellation
+    )
+    {
+        var services = new Dictionary<string, string>();
+        foreach (var page in ids.Chunk(PageSize))
+        foreach (var (id, device) in await devices.FindAllAsync(page, cancellation))
+            services[id] = device.GetService();
+        return ids.ToLookup(id => services.GetValueOrDefault(id, ""), id => new SendingCandidate(id));
+    }
+
     public async Task<Addressee?> FindAsync(Sending sending, SendingCandidate candidate, CancellationToken cancellation)
     {
         if (await devices.FindAsync(candidate.Id, cancellation) is not { } device || !Wants(device, sending))
@@ -66,7 +95,10 @@ internal sealed class PushChannel(
         var signer = await LazyInitializer.EnsureInitialized(ref authentication, () => new(AuthenticateAsync)).Value;
         return new(sending.ListArticleIds()[..1], (message, limit) =>
             SendAsync(sending, device, message, signer, limit)
-        );
+        )
+        {
+            SkipReason = FindSkipReason(device, sending),
+        };
     }
 
     public async Task CloseAsync()
@@ -121,16 +153,27 @@ internal sealed class PushChannel(
         };
     }
 
-    // Half of the daily limit is kept for breaking news, if the device wants it.
     private bool Wants(Device device, Sending sending)
     {
         if (sending.Kind == MessageKind.Correction)
             return true;
-        var (isBreaking, most) = (sending.IsBreaking && device.WantsBreaking, options.Value.NotificationsPerDay);
+        var isAlert = sending.IsBreaking && device.WantsBreaking;
         return device.Changed <= sending.Due
             && site.Value.GetEditionLanguage(device.Language) == sending.Language
-            && (isBreaking || ChosenSections.Include(device.Sections, sending.Sections[0], site.Value))
-            && device.CountOn(Today) < (isBreaking || !device.WantsBreaking ? most : (most + 1) / 2);
+            && (isAlert || ChosenSections.Include(device.Sections, sending.Sections[0], site.Value));
+    }
+
+    private SkipReason? FindSkipReason(Device device, Sending sending)
+    {
+        if (sending.Kind == MessageKind.Correction)
+            return null;
+        if (sending.IsBreaking && device.LastAlert > sending.Due && !StoredTimes.IsAhead(device.LastAlert, time.Now()))
+            return SkipReason.Overtaken;
+        var limit = options.Value.NotificationsPerDay;
+        // Half of the daily limit is kept for breaking news, if the device wants it.
+        if (device.WantsBreaking && !sending.IsBreaking)
+            limit = (limit + 1) / 2;
+        return device.CountOn(Today) < limit ? null : SkipReason.DailyLimit;
     }
 
     private async Task<MailResult> SendAsync(
@@ -141,18 +184,21 @@ internal sealed class PushChannel(
         CancellationToken limit
     )
     {
-        var result = await DeliverAsync(device, CreateMessage(sending, message), signer, limit);
-        var outcome = result.Outcome;
+        var isCounted = sending.Kind != MessageKind.Correction;
         var today = Today;
-        if (outcome == MailOutcome.BadAddress)
+        var lastAlert = sending.IsBreaking ? sending.Due : device.LastAlert;
+        // It is noted first, because the message may arrive although this process ends before the answer.
+        if (isCounted)
+            await NoteAsync(device.CountOn(today) + 1, lastAlert);
+        var result = await DeliverAsync(device, CreateMessage(sending, message), signer, limit);
+        if (result.Outcome == MailOutcome.BadAddress)
             await devices.RemoveAsync(device.Id, CancellationToken.None);
-        else if (outcome is MailOutcome.Accepted or MailOutcome.Unknown && sending.Kind != MessageKind.Correction)
-            await devices.ChangeAsync(
-                device.Id,
-                now => now with { Day = today, Count = now.CountOn(today) + 1 },
-                default
-            );
+        else if (isCounted && !result.MayHaveLeft())
+            await NoteAsync(device.CountOn(today), device.LastAlert);
         return result;
+
+        Task NoteAsync(int count, DateTimeOffset? alert) =>
+            devices.ChangeAsync(device.Id, now => now with { Day = today, Count = count, LastAlert = alert }, default);
     }
 
     // The article's id as topic replaces a message that still waits, and as tag one that is shown.

@@ -19,7 +19,7 @@ internal sealed class PushPlanner(
     DocumentCollection<Sending> sendings,
     DocumentCollection<Device> devices,
     RestoreHold hold,
-    Dispatcher<PushChannel> dispatcher,
+    PushDispatcher dispatcher,
     RenderingServiceClient rendering,
     TimelineClient timelines,
     IOptions<SiteOptions> site,
@@ -33,7 +33,8 @@ internal sealed class PushPlanner(
     {
         if (!site.Value.Notifications || await devices.ListAsync(new() { Limit = 1, IsScan = true }, stopping) is [])
             return;
-        var (now, isOnHold) = (time.Now(), await hold.IsOnAsync(stopping));
+        var now = time.Now();
+        var isOnHold = await hold.IsOnAsync(stopping);
         foreach (var language in site.Value.Editions.Select(edition => edition.Language).Prepend(site.Value.Language))
         {
             var stories = await rendering
@@ -42,30 +43,37 @@ internal sealed class PushPlanner(
                     stopping
                 )
                 .RequireAsync();
-            foreach (var story in stories.Where(story => story.Published >= now - Window))
-                await PlanAsync(story, language, isOnHold, stopping);
-            // An older story is news from the moment at which it is marked as breaking.
-            var older = stories
-                .Where(story => story.Published < now - Window && story.Published > now - DigestSchedule.MaxDelay)
-                .ToDictionary(story => story.Id);
-            // Without Storage, the other editions are still planned, and a later run finds these.
-            if (await timelines.ListAsync(older.Keys, stopping).OrNullIfUnavailableAsync() is not { } marked)
+            var breaking = stories.Where(story => story.IsBreaking).Select(story => story.Id);
+            // Without Storage nothing is sent, and a later run finds these stories.
+            if (await timelines.ListAsync(breaking, stopping).OrNullIfUnavailableAsync() is not { } marked)
                 continue;
-            foreach (var article in marked.Where(article => article.BreakingSince >= now - Window))
-                await PlanAsync(
-                    older[article.Id] with
-                    {
-                        Published = article.BreakingSince!.Value,
-                    },
-                    language,
-                    isOnHold,
-                    stopping
-                );
+            // The dispatcher may look between two writes, so the earlier story must be there first.
+            var news = stories
+                .Select(story => (Story: story, Due: GetDue(story, marked.Find(article => article.Id == story.Id))))
+                .Where(entry => entry.Due >= now - Window)
+                .OrderBy(entry => entry.Due);
+            foreach (var (story, due) in news)
+                await PlanAsync(story, due, language, isOnHold, stopping);
         }
     }
 
+    // Breaking news counts from its marking, unless it came with that mark from an archive.
+    private static DateTimeOffset GetDue(NewStory story, ArticleTimeline? timeline)
+    {
+        if (timeline?.BreakingSince is not { } marked)
+            return story.Published;
+        var isArchived = marked == timeline.Released && marked - story.Published > DigestSchedule.MaxDelay;
+        return isArchived ? story.Published : marked;
+    }
+
     // A story that turns into breaking news goes out again, to the devices that have no record of it yet.
-    private async Task PlanAsync(NewStory story, string language, bool isOnHold, CancellationToken stopping)
+    private async Task PlanAsync(
+        NewStory story,
+        DateTimeOffset due,
+        string language,
+        bool isOnHold,
+        CancellationToken stopping
+    )
     {
         var planned = new Sending
         {
@@ -77,10 +85,9 @@ internal sealed class PushPlanner(
             Articles = story.Id,
             Sections = [story.Section],
         };
-        var earlier = await sendings.FindAsync(planned.Id, stopping);
-        if (!IsNeeded(earlier))
+        if (!IsNeeded(await sendings.FindAsync(planned.Id, stopping)))
             return;
-        planned = planned.Activate(earlier is null ? story.Published : time.Now());
+        planned = planned.Activate(due);
         await sendings.UpsertAsync(
             planned.Id,
             known => IsNeeded(known) ? (isOnHold ? planned.Halt(SendingObstacle.Restored) : planned) : known,
@@ -88,7 +95,10 @@ internal sealed class PushPlanner(
         );
         dispatcher.Wake();
 
-        bool IsNeeded(Sending? known) =>
-            known is null || (story.IsBreaking && known is { IsBreaking: false, State: SendingState.Done });
+        bool IsNeeded(Sending? known) => known is null || (story.IsBreaking && !known.IsBreaking && !IsStopped(known));
     }
+
+    // A sending that only gave up on some devices was not stopped.
+    private static bool IsStopped(Sending sending) =>
+        sending is { State: SendingState.Paused or SendingState.Cancelled, Obstacle: not SendingObstacle.Overdue };
 }

@@ -13,4 +13,7 @@ internal sealed record Addressee(
 {
     /// <summary>The reader's access levels; none for a device, or without an account.</summary>
     public IReadOnlyList<string> Levels { get; init; } = [];
+
+    /// <summary>The reason for which it must be left out all the same; null if there is none.</summary>
+    public SkipReason? SkipReason { get; init; }
 }

@@ -19,7 +19,7 @@ internal sealed class DigestPlanner(
     DocumentCollection<Marker> markers,
     SendingStore store,
     RestoreHold hold,
-    Dispatcher<MailChannel> dispatcher,
+    MailDispatcher dispatcher,
     RenderingServiceClient rendering,
     TimelineClient timelines,
     IOptions<SiteOptions> site,

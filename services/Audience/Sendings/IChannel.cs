@@ -24,14 +24,6 @@ internal interface IChannel
         CancellationToken cancellation
     );
 
-    /// <summary>Reads the recipients with some ids, for another attempt.</summary>
-    Task<List<SendingCandidate>> FindAllAsync(List<string> ids, CancellationToken cancellation) =>
-        Task.FromResult(ids.ConvertAll(id => new SendingCandidate(id)));
-
-    /// <summary>The readers who have changed their address since it began. Its cursor may have passed them.</summary>
-    Task<List<SendingCandidate>> ListMovedAsync(Sending sending, CancellationToken cancellation) =>
-        Task.FromResult(new List<SendingCandidate>());
-
     /// <summary>Whether a reader wants the message, but the address is suppressed.</summary>
     Task<bool> IsSuppressedAsync(Sending sending, string id) => Task.FromResult(false);
 

@@ -18,6 +18,7 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
 {
     public static readonly DocumentField<Recipient, string?> ByDomainKey = new(recipient => recipient.DomainKey);
     public static readonly DocumentField<Recipient, bool?> ByIsSaved = new(recipient => recipient.IsSaved);
+    public static readonly DocumentField<Recipient, SkipReason?> BySkipReason = new(recipient => recipient.SkipReason);
     public static readonly DocumentField<Recipient, string> BySendingId = new(recipient => recipient.SendingId);
     public static readonly DocumentField<Recipient, RecipientState> ByState = new(recipient => recipient.State);
     public static readonly DocumentField<Recipient, string> ByStories = new(recipient => recipient.Stories);
@@ -69,6 +70,15 @@ internal sealed record Recipient(string Id, string SendingId, RecipientState Sta
     /// 0.4 could not read a further one.
     /// </summary>
     public bool? IsSaved { get; init; }
+
+    /// <summary>Set if it was left out. Its state is then <see cref="RecipientState.Refused"/>.</summary>
+    public SkipReason? SkipReason { get; init; }
+
+    public static DocumentQuery<Recipient> SelectLimited(string sendingId, IEnumerable<SendingCandidate> devices) =>
+        new(
+            Recipient.ById.In(devices.Select(device => CreateId(sendingId, device.Id)).ToList()),
+            BySkipReason.Is(Sendings.SkipReason.DailyLimit)
+        );
 
     public static DocumentQuery<Recipient> SelectSaved(string sendingId) =>
         Select(sendingId, RecipientState.Refused, ByIsSaved.Is(true));

@@ -58,6 +58,7 @@ internal sealed record Sending : ExtensibleRecord, IDocument
     /// <summary>The section of each story, where recipients choose by section.</summary>
     public IReadOnlyList<string> Sections { get; init; } = [];
 
+    /// <summary>Its time. That of a notification of breaking news is the time of the marking.</summary>
     public DateTimeOffset Due { get; init; }
 
     /// <summary>For a correction, the time of the first sending that had its story.</summary>
@@ -120,6 +121,9 @@ internal sealed record Sending : ExtensibleRecord, IDocument
 
     /// <summary>Whether the records of its recipients are deleted.</summary>
     public bool IsPurged { get; init; }
+
+    public static DocumentQuery<Sending> SelectDue(bool isPush, DateTimeOffset until) =>
+        new(ByState.Is(SendingState.Active), ByNotBefore.AtMost(until), ByIsPush.Is(isPush)) { OrderBy = ByNotBefore };
 
     public string[] ListArticleIds() => Articles.Split(' ');
 

@@ -126,6 +126,11 @@ internal sealed class SendingBatch(
     )
     {
         var addressee = await channel.FindAsync(sending, candidate, stopping);
+        if (addressee?.SkipReason is { } reason)
+        {
+            await SkipAsync(candidate, reason);
+            return true;
+        }
         var message = addressee is null
             ? null
             : await RenderAsync(addressee.ArticleIds, addressee.Levels, candidate.Newsletter, candidate.NotesSince);
@@ -165,6 +170,17 @@ internal sealed class SendingBatch(
             channel.IsPush || Observe(claim, result, position, hasSeveralDomains ? candidate.Domain : null);
         await recipients.SetAsync(row, CancellationToken.None);
         return isConnected;
+    }
+
+    private async Task SkipAsync(SendingCandidate candidate, SkipReason reason)
+    {
+        var id = Recipient.CreateId(sending.Id, candidate.Id);
+        var skipped = new Recipient(id, sending.Id, RecipientState.Refused, time.Now(), "") { SkipReason = reason };
+        await recipients.UpsertAsync(
+            id,
+            known => known is null or { State: RecipientState.Waiting } ? skipped : known,
+            CancellationToken.None
+        );
     }
 
     // A suppression can be undone, so that reader stays listed for a retry.

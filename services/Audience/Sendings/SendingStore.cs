@@ -7,7 +7,7 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Audience.Sendings;
 
 /// <summary>Answers questions about sendings and their recipients.</summary>
-internal sealed class SendingStore(
+internal sealed partial class SendingStore(
     DocumentCollection<Sending> sendings,
     DocumentCollection<Recipient> recipients,
     TimeProvider time
@@ -49,6 +49,27 @@ internal sealed class SendingStore(
                 sending is { IsBegun: true, Kind: not MessageKind.Correction }
             ),
         ];
+
+    /// <summary>The most recipients of a sending. A correction has no more than its story had.</summary>
+    public async Task<long> LimitTotalAsync(Sending sending, long total, CancellationToken cancellation)
+    {
+        if (sending.Kind != MessageKind.Correction)
+            return total;
+        var sources = await ListWithStoryAsync(sending.Articles, cancellation);
+        return Math.Min(total, sources.Where(source => source.IsPush == sending.IsPush).Sum(source => source.Total));
+    }
+
+    /// <summary>Stores the outcome of a step, unless an order has come since that step began.</summary>
+    public async Task RecordStepAsync(Sending sending, Func<Sending, Sending> change, ILogger logger)
+    {
+        var stored = await sendings.ChangeAsync(
+            sending.Id,
+            now => now.State == SendingState.Active && now.Moved == sending.Moved ? change(now) : now,
+            CancellationToken.None
+        );
+        if (stored is { Obstacle: { } obstacle } && obstacle != sending.Obstacle)
+            Log.Stopped(logger, sending.Id, obstacle, stored.Reason);
+    }
 
     /// <summary>A page of an edition's archive. <paramref name="before"/> is a Unix time in milliseconds.</summary>
     public async Task<(List<PastIssue> Issues, bool HasOlder)> ListIssuesAsync(string language, long? before)
@@ -178,7 +199,9 @@ internal sealed class SendingStore(
         var accepted = await CountInAsync(RecipientState.Accepted);
         var waiting = await CountInAsync(RecipientState.Waiting);
         var saved = await CountInAsync(RecipientState.Refused, Recipient.ByIsSaved.Is(true));
-        var refused = await CountInAsync(RecipientState.Refused);
+        var limited = await CountInAsync(RecipientState.Refused, Recipient.BySkipReason.Is(SkipReason.DailyLimit));
+        var overtaken = await CountInAsync(RecipientState.Refused, Recipient.BySkipReason.Is(SkipReason.Overtaken));
+        var refused = await CountInAsync(RecipientState.Refused, Recipient.BySkipReason.Is(null));
         var unknown = await CountInAsync(RecipientState.Unknown);
         var abandoned = await CountInAsync(
             RecipientState.Claimed,
@@ -194,6 +217,8 @@ internal sealed class SendingStore(
             )
             {
                 Saved = saved.GetValueOrDefault(id),
+                OverLimit = limited.GetValueOrDefault(id),
+                Overtaken = overtaken.GetValueOrDefault(id),
             }
         );
 
@@ -212,5 +237,11 @@ internal sealed class SendingStore(
                 blocks.Add(new(sending.Id, domain.Name, tally.Refused, tally.Reply, domain.Noticed));
         }
         return blocks;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "The sending {Id} does not go on: {Obstacle} {Reason}")]
+        public static partial void Stopped(ILogger logger, string id, SendingObstacle obstacle, string? reason);
     }
 }

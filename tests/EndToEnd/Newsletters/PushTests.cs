@@ -89,6 +89,92 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         Assert.Equal(7, device.Requests.Count);
     }
 
+    [Fact]
+    public async Task The_newsroom_counts_a_device_over_its_limit_until_the_story_reaches_it_as_breaking_news()
+    {
+        await Site.AdvancePastAsync(new(Site.Now.AddDays(1).Date, TimeSpan.Zero));
+        await using var device = await SubscribeAsync(Breaking, ("section", "locks"));
+        for (var number = 0; number < 3; number++)
+            await Letter.PublishAsync(new { section = "Locks" });
+
+        var story = await Letter.PublishAsync(new { section = "Locks" });
+        var row = await ReadRowAsync(story);
+        Assert.Contains("left out by the daily limit: 1", row);
+        Assert.DoesNotContain("refused", row);
+
+        await story.SendAsync("PATCH", new { urgency = 1 });
+        await Site.SettleAsync();
+        Assert.Equal(story.Id, device.ArticleIds[^1]);
+        Assert.DoesNotContain("daily limit", await ReadRowAsync(story));
+    }
+
+    [Fact]
+    public async Task A_deferred_alert_never_follows_a_newer_one_but_a_deferred_story_does()
+    {
+        await using var device = await SubscribeAsync(Breaking, ("section", "piers"));
+        device.Status = 429;
+        var story = await Letter.PublishAsync(new { section = "Piers" });
+        var older = await Letter.PublishAsync(new { urgency = 1 });
+        device.Status = 201;
+        device.Requests.Clear();
+
+        var newer = await Letter.PublishAsync(new { urgency = 1 });
+        await Site.RestartAsync();
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(6));
+
+        Assert.Equal([newer.Id, story.Id], device.ArticleIds);
+        Assert.Contains("overtaken by newer news: 1", await ReadRowAsync(older));
+    }
+
+    [Fact]
+    public async Task Alerts_that_were_all_deferred_arrive_in_order()
+    {
+        await using var device = await SubscribeAsync(Breaking);
+        device.Status = 429;
+        var older = await Letter.PublishAsync(new { urgency = 1 });
+        var newer = await Letter.PublishAsync(new { urgency = 1 });
+        device.Status = 201;
+        device.Requests.Clear();
+
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(6));
+
+        Assert.Equal([older.Id, newer.Id], device.ArticleIds);
+    }
+
+    [Fact]
+    public async Task An_alert_does_not_wait_for_a_device_that_still_lacks_the_unmarked_story()
+    {
+        await using var busy = await SubscribeAsync(("section", "docks"));
+        await using var device = await SubscribeAsync(Breaking);
+        busy.Status = 429;
+        var story = await Letter.PublishAsync(new { section = "Docks" });
+
+        await story.SendAsync("PATCH", new { urgency = 1 });
+        await Site.SettleAsync();
+
+        Assert.Equal([story.Id], device.ArticleIds);
+    }
+
+    [Fact]
+    public async Task An_old_story_is_news_when_it_is_marked_but_not_when_it_comes_with_the_mark()
+    {
+        await using var own = new MailSite { Settings = { ["Site__Notifications"] = "true" } };
+        await own.InitializeAsync();
+        await using var device = await TestDevice.StartAsync();
+        using var visitor = new NewsroomClient(own.Address);
+        await visitor.SendFormAsync("/_account/push", [.. device.ListFields(), Breaking]);
+        var published = own.Now.AddDays(-8);
+        await new TestStory(own).PostAsync(new { urgency = 1, firstPublished = published });
+        var story = new TestStory(own);
+        await story.PostAsync(new { firstPublished = published });
+        await own.SettleAsync();
+
+        await story.SendAsync("PATCH", new { urgency = 1 });
+        await own.SettleAsync();
+
+        Assert.Equal([story.Id], device.ArticleIds);
+    }
+
     [Theory]
     [InlineData(410, 1)]
     [InlineData(429, 3)]
@@ -162,6 +248,11 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
 
         Assert.Equal((0, 1), (old.Requests.Count, fresh.Requests.Count));
     }
+
+    private async Task<string> ReadRowAsync(TestStory story) =>
+        (await Letter.Desk.GetPageAsync(TestNewsletter.Url + "?push"))
+            .Split("<li>")
+            .Single(row => row.Contains("/newsroom/articles/" + story.Id));
 
     private async Task<TestDevice> SubscribeAsync(params (string, string)[] choices)
     {

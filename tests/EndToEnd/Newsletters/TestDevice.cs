@@ -19,11 +19,16 @@ public sealed class TestDevice : IAsyncDisposable
     /// <summary>The status with which the push service answers.</summary>
     public int Status { get; set; } = 201;
 
+    /// <summary>The time that the push service takes to answer. It may be infinite.</summary>
+    public TimeSpan Delay { get; set; }
+
     /// <summary>The requests that the push service has got.</summary>
     public ConcurrentQueue<(Dictionary<string, string> Headers, byte[] Body)> Requests { get; } = [];
 
     public List<JsonNode> Notifications =>
         [.. Requests.Select(request => JsonNode.Parse(Decrypt(request.Body))!["notification"]!)];
+
+    public List<string> ArticleIds => [.. Requests.Select(request => request.Headers["Topic"])];
 
     public JsonNode? LastMirrors => JsonNode.Parse(Decrypt(Requests.Last().Body))!["mirrors"];
 
@@ -38,6 +43,8 @@ public sealed class TestDevice : IAsyncDisposable
             await context.Request.Body.CopyToAsync(body);
             var headers = context.Request.Headers.ToDictionary(header => header.Key, header => header.Value.ToString());
             device.Requests.Enqueue((headers, body.ToArray()));
+            await Task.Delay(device.Delay, context.RequestAborted)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             context.Response.StatusCode = device.Status;
         });
         return device;

@@ -26,6 +26,9 @@ public class HostedDistributedSite : TestSite
     /// <summary>Holds the logs and data folders.</summary>
     public string Folder { get; } = TestEnvironment.CreateFolder("distributed");
 
+    /// <summary>Further settings of all programs.</summary>
+    public Dictionary<string, string> Settings { get; } = [];
+
     /// <summary>
     /// A test's module and the <c>Main</c> of its program. It runs as a service, and so does Audience.
     /// </summary>
@@ -80,6 +83,8 @@ public class HostedDistributedSite : TestSite
         settings["Gateway__FastPath"] = "false";
         foreach (var service in ports.Keys.Where(name => name != "Gateway"))
             settings[$"Services__{service}"] = GetInternalAddress(service).OriginalString;
+        foreach (var (name, value) in Settings)
+            settings[name] = value;
         foreach (var (name, port) in ports)
             programs.Add(
                 new(

@@ -11,4 +11,10 @@ public sealed record RecipientCounts(long Accepted, long Waiting, long Refused, 
 {
     /// <summary>They were only written to files, because Audience had no relay.</summary>
     public long Saved { get; init; }
+
+    /// <summary>The devices that were left out because they had reached their daily limit of notifications.</summary>
+    public long OverLimit { get; init; }
+
+    /// <summary>The devices that were left out because newer breaking news had reached them first.</summary>
+    public long Overtaken { get; init; }
 }

@@ -44,7 +44,8 @@ internal sealed class ModelSite : IAsyncDisposable
         typeof(MailAllowance),
         typeof(PushChannel),
         typeof(VapidKeys),
-        typeof(Dispatcher<>),
+        typeof(MailDispatcher),
+        typeof(PushDispatcher),
         typeof(ScheduleFollower),
         typeof(BounceRecorder),
         typeof(ReportRecorder),
@@ -107,7 +108,7 @@ internal sealed class ModelSite : IAsyncDisposable
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         Time.Advance(TimeSpan.FromMinutes(minutes));
         await Articles.EndEmbargoesAsync();
-        await Get<Dispatcher<MailChannel>>().RunAsync(limit.Token);
+        await Get<MailDispatcher>().RunAsync(limit.Token);
     }
 
     public async Task<ReaderImportReport> ImportAsync(

@@ -11,11 +11,11 @@ using Microsoft.Extensions.Options;
 namespace Broadsheet.Audience.Sendings;
 
 /// <summary>
-/// Moves the due sendings of a channel on, a batch of each in turn, so that a correction never waits for a large
+/// Moves the due mail sendings on, a batch of each in turn, so that a correction never waits for a large
 /// newsletter. One process runs it at a time, which keeps the rate limit. The claims alone prevent double messages.
 /// </summary>
-internal sealed partial class Dispatcher<TChannel>(
-    TChannel channel,
+internal sealed class MailDispatcher(
+    MailChannel channel,
     DocumentCollection<Sending> sendings,
     DocumentCollection<Recipient> recipients,
     SendingStore store,
@@ -26,44 +26,27 @@ internal sealed partial class Dispatcher<TChannel>(
     IOptions<SiteOptions> site,
     TimeProvider time,
     ILogger<SendingBatch> logger
-)
-    : Job(
-        new(channel.IsPush ? "push-sendings" : "mail-sendings", TimeSpan.FromSeconds(10))
-        {
-            IsPolling = true,
-            ExclusiveIn = AudienceService.Name,
-        }
-    )
-    where TChannel : IChannel
+) : Job(new("mail-sendings", TimeSpan.FromSeconds(10)) { IsPolling = true, ExclusiveIn = AudienceService.Name })
 {
     private const int BatchSize = 500;
 
     // Long enough for a daily quota to return.
     private static readonly TimeSpan RelayPatience = TimeSpan.FromHours(30);
     private static readonly TimeSpan MailPatience = TimeSpan.FromHours(6);
-    private static readonly TimeSpan PushPatience = TimeSpan.FromHours(1);
 
-    private readonly DueWatch<Sending> watch = new(sendings, until => SelectDue(channel.IsPush, until), time);
+    private readonly DueWatch<Sending> watch = new(sendings, until => Sending.SelectDue(isPush: false, until), time);
 
     public override async Task RunAsync(CancellationToken stopping)
     {
         try
         {
-            while (await sendings.ListAsync(SelectDue(channel.IsPush, time.Now()), stopping) is [_, ..] due)
+            while (await sendings.ListAsync(Sending.SelectDue(isPush: false, time.Now()), stopping) is [_, ..] due)
                 foreach (var listed in due.OrderBy(sending => sending.Kind != MessageKind.Correction))
                 {
                     stopping.ThrowIfCancellationRequested();
                     if (await follower.FindReadyAsync(listed, stopping) is not { } sending)
                         continue;
-                    var change = await StepAsync(sending, stopping);
-                    // A person's order counts more than the outcome of a step that began before it.
-                    var stored = await sendings.ChangeAsync(
-                        sending.Id,
-                        now => now.State == SendingState.Active && now.Moved == sending.Moved ? change(now) : now,
-                        CancellationToken.None
-                    );
-                    if (stored is { Obstacle: { } obstacle } && obstacle != sending.Obstacle)
-                        Log.Stopped(logger, sending.Id, obstacle, stored.Reason);
+                    await store.RecordStepAsync(sending, await StepAsync(sending, stopping), logger);
                 }
         }
         finally
@@ -73,12 +56,6 @@ internal sealed partial class Dispatcher<TChannel>(
     }
 
     protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
-
-    private static DocumentQuery<Sending> SelectDue(bool isPush, DateTimeOffset until) =>
-        new(Sending.ByState.Is(SendingState.Active), Sending.ByNotBefore.AtMost(until), Sending.ByIsPush.Is(isPush))
-        {
-            OrderBy = Sending.ByNotBefore,
-        };
 
     private async Task<Func<Sending, Sending>> StepAsync(Sending sending, CancellationToken stopping)
     {
@@ -98,8 +75,6 @@ internal sealed partial class Dispatcher<TChannel>(
 
     private bool IsOverdue(Sending sending)
     {
-        if (sending.IsPush)
-            return time.Now() - sending.Due > PushPatience;
         if (sending.Obstacle is SendingObstacle.RelayDown or SendingObstacle.RelayRejects)
             return time.Now() - sending.Moved > RelayPatience;
         return !sending.IsListed && time.Now() - sending.Moved > MailPatience;
@@ -113,18 +88,11 @@ internal sealed partial class Dispatcher<TChannel>(
     )
     {
         // This message is not sent. It has all levels, since cards may stand behind the paywall.
-        var levels = channel.IsPush ? [] : AccessLevels.ForTiers(site.Value.Tiers.Select(tier => tier.Id));
+        var levels = AccessLevels.ForTiers(site.Value.Tiers.Select(tier => tier.Id));
         if (await batch.RenderAsync(sending.ListArticleIds(), levels, sending.Newsletter) is not { } message)
             return now => Obstruct(now, batch);
         var articles = string.Join(' ', sending.ListArticleIds().Union(message.ArticleIds));
-        var total = await channel.CountAsync(sending, stopping);
-        if (sending.Kind == MessageKind.Correction)
-            total = Math.Min(
-                total,
-                (await store.ListWithStoryAsync(sending.Articles, stopping))
-                    .Where(source => source.IsPush == sending.IsPush)
-                    .Sum(source => source.Total)
-            );
+        var total = await store.LimitTotalAsync(sending, await channel.CountAsync(sending, stopping), stopping);
         var due = new[] { sending.Due, time.Now() }.Min();
         return now => Advance(now) with { IsBegun = true, Due = due, Articles = articles, Total = total };
     }
@@ -185,7 +153,7 @@ internal sealed partial class Dispatcher<TChannel>(
             },
             stopping
         );
-        SendingObstacle? obstacle = accepted is [] && !channel.IsPush ? SendingObstacle.RelayRejects : null;
+        SendingObstacle? obstacle = accepted is [] ? SendingObstacle.RelayRejects : null;
         if (obstacle is not null || time.Now() - sending.Moved <= RelayPatience)
             return now => now with { NotBefore = next.Time, Obstacle = obstacle, Reason = next.Reply, Notice = null };
         foreach (var row in waiting)
@@ -195,7 +163,7 @@ internal sealed partial class Dispatcher<TChannel>(
                 known => known == row ? row with { State = RecipientState.Refused, Time = time.Now() } : known,
                 stopping
             );
-            if (row.Reply is not null && !channel.IsPush)
+            if (row.Reply is not null)
                 await bounces.RecordAsync(row.GetReaderId(), sending.Id, new(row.Reply, IsHard: false));
         }
         return now => now;
@@ -249,11 +217,5 @@ internal sealed partial class Dispatcher<TChannel>(
             NotBefore = batch.Wait > retry ? batch.Wait.Value : retry,
             Moved = moved,
         };
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "The sending {Id} does not go on: {Obstacle} {Reason}")]
-        public static partial void Stopped(ILogger logger, string id, SendingObstacle obstacle, string? reason);
     }
 }
