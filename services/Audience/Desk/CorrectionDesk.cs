@@ -15,8 +15,8 @@ internal sealed class CorrectionDesk(
     SendingStore store,
     MailChannel mailChannel,
     PushChannel pushChannel,
-    Dispatcher<MailChannel> mail,
-    Dispatcher<PushChannel> push,
+    MailDispatcher mail,
+    PushDispatcher push,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
