@@ -34,8 +34,11 @@ internal sealed class BlueskyClient(NetworkLogin login, NetworkTransport transpo
     public override Task DeleteAsync(RemotePost remote, CancellationToken cancellation) =>
         WriteAsync("repo.deleteRecord", remote.Id, null, cancellation);
 
-    public override Task RequireAsync(RemotePost remote, CancellationToken cancellation) =>
-        ReadAsync(remote, cancellation);
+    public override async Task<ContentWarning?> ReadWarningAsync(RemotePost remote, CancellationToken cancellation)
+    {
+        var labels = (await ReadAsync(remote, cancellation)).FindField("value.labels");
+        return labels.ValueKind == JsonValueKind.Object ? new() { Labels = labels } : null;
+    }
 
     protected override async Task<List<FoundPost>> ListPageAsync(string? before, CancellationToken cancellation)
     {

@@ -54,6 +54,7 @@ internal static class BlueskyRecord
                 facets = ListLinks(post.Text),
                 langs = new[] { post.Brief.Language },
                 createdAt = now.UtcDateTime,
+                labels = post.Warning?.Labels,
                 embed,
                 reply,
             }

@@ -29,8 +29,13 @@ internal sealed class MastodonClient(NetworkLogin login, NetworkTransport transp
     public override Task DeleteAsync(RemotePost remote, CancellationToken cancellation) =>
         CallStatusAsync(HttpMethod.Delete, remote.Id + "?delete_media=true", null, cancellation);
 
-    public override Task RequireAsync(RemotePost remote, CancellationToken cancellation) =>
-        CallStatusAsync(HttpMethod.Get, remote.Id, null, cancellation);
+    public override async Task<ContentWarning?> ReadWarningAsync(RemotePost remote, CancellationToken cancellation)
+    {
+        var status = await CallStatusAsync(HttpMethod.Get, remote.Id, null, cancellation);
+        var isSensitive = status.FindField("sensitive").ValueKind == JsonValueKind.True;
+        var text = status.FindText("spoiler_text");
+        return isSensitive || text is not null ? new() { IsSensitive = isSensitive, Text = text } : null;
+    }
 
     protected override async Task<List<FoundPost>> ListPageAsync(string? before, CancellationToken cancellation)
     {
@@ -67,14 +72,16 @@ internal sealed class MastodonClient(NetworkLogin login, NetworkTransport transp
         if (mediaId is null || known!.PictureKey != picture?.Key)
             mediaId = await UploadAsync(post.Picture, cancellation) ?? await UploadAsync(post.Icon, cancellation);
         string[] media = mediaId is null ? [] : [mediaId];
-        var body = JsonContent.Create(
-            new
-            {
-                status = post.Text,
-                language = post.Brief.Language.Split('-')[0],
-                media_ids = media,
-            }
-        );
+        // An edit clears the warning unless it repeats it. A new post without one follows the account's default.
+        var fields = new
+        {
+            status = post.Text,
+            language = post.Brief.Language.Split('-')[0],
+            media_ids = media,
+            sensitive = post.Warning?.IsSensitive,
+            spoiler_text = post.Warning?.Text,
+        };
+        var body = JsonContent.Create(fields, options: JsonDefaults.Options);
         var written = known is null
             ? await CallAsync(HttpMethod.Post, "v1/statuses", body, cancellation, key)
             : await CallStatusAsync(HttpMethod.Put, known.Id, body, cancellation);

@@ -23,9 +23,12 @@ internal abstract class NetworkClient(NetworkLogin login)
     public virtual Task<RemotePost> EditAsync(RemotePost remote, OutgoingPost post, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    /// <summary>Fails with <see cref="NetworkFault.Missing"/> if somebody has deleted the post.</summary>
-    public virtual Task RequireAsync(RemotePost remote, CancellationToken cancellation) =>
-        throw new NotSupportedException();
+    /// <summary>
+    /// Reads the warning that an edit or a replacement must repeat; null if there is none. Where a network can read a
+    /// post, it fails with <see cref="NetworkFault.Missing"/> if somebody has deleted it.
+    /// </summary>
+    public virtual Task<ContentWarning?> ReadWarningAsync(RemotePost remote, CancellationToken cancellation) =>
+        Task.FromResult<ContentWarning?>(null);
 
     /// <summary>The account's posts since a time, the oldest first.</summary>
     public async Task<List<FoundPost>> ListAsync(DateTimeOffset since, CancellationToken cancellation)

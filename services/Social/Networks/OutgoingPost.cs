@@ -15,4 +15,7 @@ internal sealed record OutgoingPost(
 )
 {
     public RemotePost? ReplyTo { get; init; }
+
+    /// <summary>The warning of the post that it edits or replaces.</summary>
+    public ContentWarning? Warning { get; init; }
 }

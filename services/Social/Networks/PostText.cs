@@ -11,6 +11,10 @@ internal sealed class PostText(SocialNetwork network, int maxLength)
     private const int LongestWord = 30;
     private const char WordJoiner = '\u2060';
 
+    /// <summary>A writer that leaves room for a content warning.</summary>
+    public PostText LeaveRoomFor(ContentWarning? warning) =>
+        new(network, maxLength - new StringInfo(warning?.Text ?? "").LengthInTextElements);
+
     /// <summary>Shortens the standfirst first, and the link never. A note keeps a third of the room.</summary>
     public string Compose(SocialBrief brief, string? ownText, string link)
     {

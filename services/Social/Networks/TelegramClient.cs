@@ -89,6 +89,7 @@ internal sealed class TelegramClient(NetworkLogin login, NetworkTransport transp
                     type = "photo",
                     media = "attach://photo",
                     caption = post.Text,
+                    has_spoiler = await HasSpoilerAsync(remote, post.Text, cancellation),
                 }
             );
             await CallAsync(
@@ -114,8 +115,33 @@ internal sealed class TelegramClient(NetworkLogin login, NetworkTransport transp
         }
     }
 
-    /// <summary>A bot can read a message only in the response to an edit, so it adds a button for a moment.</summary>
     public async Task<string> ReadTextAsync(RemotePost remote)
+    {
+        var message = await ReadAsync(remote);
+        return message.FindText("text") ?? message.FindText("caption") ?? "";
+    }
+
+    public override Task DeleteAsync(RemotePost remote, CancellationToken cancellation) =>
+        CallAsync("deleteMessage", new() { ["message_id"] = remote.Id }, null, cancellation);
+
+    // A new photo is uncovered unless the edit says otherwise. A new caption leaves the cover, and returns the message.
+    private async Task<bool> HasSpoilerAsync(RemotePost remote, string caption, CancellationToken cancellation)
+    {
+        JsonElement message;
+        try
+        {
+            Dictionary<string, string> fields = new() { ["message_id"] = remote.Id, ["caption"] = caption };
+            message = await CallAsync("editMessageCaption", fields, null, cancellation);
+        }
+        catch (NetworkException failure) when (failure.Says("message is not modified"))
+        {
+            message = await ReadAsync(remote);
+        }
+        return message.FindField("has_media_spoiler").ValueKind == JsonValueKind.True;
+    }
+
+    // A bot can read a message only in the response to an edit, so it adds a button for a moment.
+    private async Task<JsonElement> ReadAsync(RemotePost remote)
     {
         const string Method = "editMessageReplyMarkup";
         object[][] rows =
@@ -124,12 +150,8 @@ internal sealed class TelegramClient(NetworkLogin login, NetworkTransport transp
         ];
         var markup = JsonSerializer.Serialize(new { inline_keyboard = rows });
         await CallAsync(Method, new() { ["message_id"] = remote.Id, ["reply_markup"] = markup }, null, default);
-        var message = await CallAsync(Method, new() { ["message_id"] = remote.Id }, null, default);
-        return message.FindText("text") ?? message.FindText("caption") ?? "";
+        return await CallAsync(Method, new() { ["message_id"] = remote.Id }, null, default);
     }
-
-    public override Task DeleteAsync(RemotePost remote, CancellationToken cancellation) =>
-        CallAsync("deleteMessage", new() { ["message_id"] = remote.Id }, null, cancellation);
 
     private static Dictionary<string, string> CreateTextFields(OutgoingPost post) =>
         new() { ["text"] = post.Text, ["link_preview_options"] = NoCard };

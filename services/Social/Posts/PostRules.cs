@@ -108,6 +108,7 @@ internal static class PostRules
         post with
         {
             IsEnded = true,
+            Warning = null,
             IsReplacing = false,
             Error = null,
             Failures = 0,
@@ -121,6 +122,7 @@ internal static class PostRules
             Remotes = [.. post.Remotes.Where(known => known.Id != remote.Id), remote],
             Url = remote.IsReply ? post.Url : remote.Url,
             Shown = shown,
+            Warning = null,
             Attempt = null,
             Key = null,
             Removed = null,

@@ -73,6 +73,9 @@ internal sealed record SocialPost(string Id, string ArticleId, string AccountId)
 
     public bool IsReplacing { get; init; }
 
+    /// <summary>The warning of a post that is being replaced, until its successor has it.</summary>
+    public ContentWarning? Warning { get; init; }
+
     public bool IsOutdated { get; init; }
 
     /// <summary>Whether the site has done all that it can.</summary>

@@ -175,7 +175,8 @@ internal sealed class PostSender(
 
     private async Task EditAsync(SocialPost post, SocialBrief brief)
     {
-        var outgoing = await sources.ComposeAsync(post, account, brief, lease);
+        var warning = await client.ReadWarningAsync(post.Root!, lease);
+        var outgoing = await sources.ComposeAsync(post with { Warning = warning }, account, brief, lease);
         var pictureId = outgoing.Picture is null ? null : brief.PictureId;
         await posts.ChangeAsync(post, known =>
             PostRules.AddPicture(known, pictureId) with
@@ -210,8 +211,8 @@ internal sealed class PostSender(
 
     private async Task BeginReplacementAsync(SocialPost post)
     {
-        await client.RequireAsync(post.Root!, lease);
-        await ChangeUnlessWokenAsync(post, known => known with { IsReplacing = true });
+        var warning = await client.ReadWarningAsync(post.Root!, lease);
+        await ChangeUnlessWokenAsync(post, known => known with { IsReplacing = true, Warning = warning });
     }
 
     private async Task DeleteAsync(SocialPost post, ArticleState? story)

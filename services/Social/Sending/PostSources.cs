@@ -38,7 +38,10 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
     }
 
     public string ComposeText(SocialPost post, SocialAccount account, SocialBrief brief) =>
-        account.CreateWriter().Compose(brief, post.Text, account.GetLink(post.ArticleId, site.Value, brief));
+        account
+            .CreateWriter()
+            .LeaveRoomFor(post.Warning)
+            .Compose(brief, post.Text, account.GetLink(post.ArticleId, site.Value, brief));
 
     public async Task<OutgoingPost> ComposeAsync(
         SocialPost post,
@@ -59,7 +62,7 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
         )
             icon = new(brief.IconPath, png, "image/png", site.Value.Name);
         var link = account.GetLink(post.ArticleId, site.Value, brief);
-        return new(ComposeText(post, account, brief), link, brief, picture, icon);
+        return new(ComposeText(post, account, brief), link, brief, picture, icon) { Warning = post.Warning };
     }
 
     private static async Task<T> ReadAsync<T>(Task<T> call)

@@ -62,6 +62,62 @@ public sealed class PostLifeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_correction_keeps_a_content_warning_and_makes_room_for_it()
+    {
+        article = article with { Standfirst = string.Join(' ', Enumerable.Repeat("calm sea", 100)) };
+        await rig.StoreAsync(article);
+        Cover(Telegram);
+        Cover(Mastodon, "Pictures of the injured, which some readers will find distressing");
+
+        await rig.StoreAsync(rig.AddNote(article, "It was Tuesday."));
+
+        Assert.All([Telegram, Mastodon], network => Assert.Contains("It was Tuesday.", Find(network).Text));
+        Assert.All([Telegram, Mastodon], network => Assert.True(Find(network).IsCovered));
+        Assert.StartsWith("Pictures of the injured", Find(Mastodon).Warning);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_new_picture_is_covered_only_if_the_old_one_was(bool isCovered)
+    {
+        await rig.StoreAsync(article);
+        if (isCovered)
+        {
+            Cover(Telegram);
+            Cover(Mastodon);
+        }
+
+        rig.World.Picture = [4, 5, 6];
+        await rig.StoreAsync(article with { Pictures = [article.Pictures[0] with { MediaId = new('c', 32) }] });
+
+        Assert.All([Telegram, Mastodon], network => Assert.Equal(rig.World.Picture, Find(network).Picture));
+        Assert.All([Telegram, Mastodon], network => Assert.Equal(isCovered, Find(network).IsCovered));
+    }
+
+    [Fact]
+    public async Task A_replacement_gets_the_warning_of_the_post_that_it_replaces()
+    {
+        const string Labels = """{"$type":"com.atproto.label.defs#selfLabels","values":[{"val":"graphic-media"}]}""";
+        article = article with { RestrictedTo = null, Body = "<p><img src=\"/media/a\"></p>" };
+        await rig.StoreAsync(article);
+        Cover(Mastodon, "Injuries");
+        var labelled = Find(Bluesky);
+        Bluesky.Posts[labelled.Id] = labelled with { Record = $"{{\"labels\":{Labels},{labelled.Record![1..]}" };
+        var ids = new[] { Mastodon, Bluesky }.Select(network => Find(network).Id).ToList();
+
+        await rig.StoreAsync(
+            article with
+            {
+                RestrictedTo = ["paid"],
+                Pictures = [article.Pictures[0] with { MediaId = null, Address = "/b" }, article.Pictures[0]],
+            }
+        );
+
+        Assert.All([Mastodon, Bluesky], network => Assert.DoesNotContain(Find(network).Id, ids));
+        Assert.Equal("Injuries", Find(Mastodon).Warning);
+        Assert.Contains($"\"labels\":{Labels}", Find(Bluesky).Record);
+    }
+
+    [Fact]
     public async Task A_post_without_a_picture_leaves_no_card_that_a_correction_would_outdate()
     {
         await rig.StoreAsync(article with { Pictures = [] });
@@ -370,6 +426,9 @@ public sealed class PostLifeTests : IAsyncLifetime
 
         Assert.Equal(before, rig.World.RequestCount);
     }
+
+    private void Cover(FakeNetwork network, string warning = "") =>
+        network.Posts[Find(network).Id] = Find(network) with { IsCovered = true, Warning = warning };
 
     private FakePost Find(FakeNetwork network) => Assert.Single(network.List(article.Id));
 

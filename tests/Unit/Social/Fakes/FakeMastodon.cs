@@ -64,6 +64,8 @@ public sealed class FakeMastodon(Func<DateTimeOffset> clock) : FakeNetwork("Mast
             id = post.Id,
             url = $"{Url}/{post.Id}",
             created_at = post.Created,
+            sensitive = post.IsCovered,
+            spoiler_text = post.Warning,
             content = $"<p>{string.Join(' ', words)}</p>",
         };
 
@@ -89,13 +91,23 @@ public sealed class FakeMastodon(Func<DateTimeOffset> clock) : FakeNetwork("Mast
         return Save(post, request);
     }
 
+    // As in UpdateStatusService, an edit resets what it leaves out. StatusLengthValidator also counts the warning.
     private Reply Save(FakePost post, Received request)
     {
         var text = request["status"]!;
-        if (text.Split().Sum(word => 1 + (IsLink(word) ? 23 : new StringInfo(word).LengthInTextElements)) > 501)
+        var warning = request["spoiler_text"] ?? "";
+        var length = text.Split().Sum(word => 1 + (IsLink(word) ? 23 : new StringInfo(word).LengthInTextElements));
+        if (length + warning.Length > 501)
             return new(422, new { error = "Validation failed: Text character limit of 500 exceeded" });
         var upload = request.Fields["media_ids"]?.AsArray().Select(id => uploads[(string)id!]).SingleOrDefault();
-        Posts[post.Id] = post with { Text = text, Picture = upload?.File, Alt = upload?["description"] };
+        Posts[post.Id] = post with
+        {
+            Text = text,
+            Picture = upload?.File,
+            Alt = upload?["description"],
+            IsCovered = request["sensitive"] == "true" || warning != "",
+            Warning = warning,
+        };
         return new(200, Describe(Posts[post.Id]));
     }
 }

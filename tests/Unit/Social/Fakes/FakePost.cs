@@ -7,6 +7,12 @@ public sealed record FakePost(string Id, DateTimeOffset Created, string Text)
 
     public string? Alt { get; init; }
 
+    /// <summary>Mastodon's <c>sensitive</c>, or Telegram's spoiler.</summary>
+    public bool IsCovered { get; init; }
+
+    /// <summary>Mastodon's <c>spoiler_text</c>.</summary>
+    public string Warning { get; init; } = "";
+
     /// <summary>Bluesky's whole record.</summary>
     public string? Record { get; init; }
 

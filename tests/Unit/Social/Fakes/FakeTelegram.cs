@@ -50,15 +50,19 @@ public sealed class FakeTelegram(Func<DateTimeOffset> clock) : FakeNetwork("Tele
             "deleteMessage" => Accept(Posts.TryRemove(known.Id, out _)),
             _ when known is null => Reject("message to edit not found"),
             "editMessageReplyMarkup" when known.Picture is null => Accept(new { text = known.Text }),
-            "editMessageReplyMarkup" => Accept(new { caption = known.Text }),
+            "editMessageReplyMarkup" => Accept(new { caption = known.Text, has_media_spoiler = known.IsCovered }),
             "editMessageText" when known.Picture is not null => Reject("there is no text in the message to edit"),
             "editMessageText" when known.Text == request["text"] => Reject("message is not modified"),
             "editMessageText" => Save(known with { Text = request["text"]! }),
+            "editMessageCaption" when known.Picture is null => Reject("there is no caption in the message to edit"),
+            "editMessageCaption" when known.Text == request["caption"] => Reject("message is not modified"),
+            "editMessageCaption" => Save(known with { Text = request["caption"]! }),
             "editMessageMedia" => Save(
                 known with
                 {
                     Text = (string)JsonNode.Parse(request["media"]!)!["caption"]!,
                     Picture = request.File,
+                    IsCovered = (bool?)JsonNode.Parse(request["media"]!)!["has_spoiler"] == true,
                 }
             ),
             _ => new(404, new { ok = false, description = "Not Found" }),
@@ -74,6 +78,13 @@ public sealed class FakeTelegram(Func<DateTimeOffset> clock) : FakeNetwork("Tele
         if (post.Text.EnumerateRunes().Count() > (post.Picture is null ? 4096 : 1024))
             return Reject("message caption is too long");
         Posts[post.Id] = post;
-        return Accept(new { message_id = JsonNode.Parse(post.Id), chat = Chat });
+        return Accept(
+            new
+            {
+                message_id = JsonNode.Parse(post.Id),
+                chat = Chat,
+                has_media_spoiler = post.IsCovered,
+            }
+        );
     }
 }
