@@ -55,6 +55,13 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
     }
 
     // WordPress would publish a scheduled post by itself, and no source could stop it there.
+    /// <summary>The slug in an article's URL. Making it anew could give another, because the rules change.</summary>
+    public static string GetSlug(Article article)
+    {
+        var segment = Uri.UnescapeDataString(article.Path!.Split('/')[^1]);
+        return article.Slug ?? segment.Replace("-" + article.Id, "", StringComparison.Ordinal);
+    }
+
     private static string ChooseStatus(Article article, string state)
     {
         if (state != ArticleStates.Published)
@@ -127,7 +134,7 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
         {
             Link = site.AddressOf(article.Path!),
             PermanentLink = site.AddressOf("/articles/" + article.Id),
-            Slug = article.Slug ?? Slug.Create(article.Headline, ArticleAddress.SlugLength, article.Language),
+            Slug = GetSlug(article),
             Excerpt = article.Standfirst,
             Updated = article.Updated,
             Terms = [.. ListTerms(article).Select(term => terms.Describe(term.Kind, term.Names))],
