@@ -79,9 +79,9 @@ internal static class ThemeCommand
                 paths.ForEach(Console.WriteLine);
                 return 0;
             }
-            var path = paths.Find(known =>
-                Path.GetFileNameWithoutExtension(known) == Path.GetFileNameWithoutExtension(name)
-            )
+            var stem = Path.GetFileNameWithoutExtension(name);
+            string[] stems = [stem, ThemePaths.ReservedPrefix + stem];
+            var path = paths.Find(known => stems.Contains(Path.GetFileNameWithoutExtension(known)))
                 ?? throw new CommandException(
                     $"The built-in theme has no {name}. broadsheet theme copy lists its files."
                 );

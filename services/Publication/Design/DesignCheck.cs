@@ -85,11 +85,15 @@ internal sealed class DesignCheck(DesignStore store, LogoStore logos, RenderingS
         if (!templates.Ok)
             return templates.Problem;
         var report = await rendering.TryThemeAsync(new(version, templates.Value, values), cancellation);
-        return report.Value?.Errors is [var error, ..]
+        if (!report.Ok)
+            return report.Problem;
+        // New values must not break a page. A theme that was accepted with its values is refused only if it misleads.
+        var faults = report.Value.Errors.Concat(values.ToHashSet().SetEquals(earlier) ? [] : report.Value.Warnings);
+        return faults.FirstOrDefault() is { } error
             ? new Problem($"themeSettings: the theme fails with these values. {error}")
                 .WithCode("theme.fails", ("reason", error))
                 .At("themeSettings")
-            : report.Problem;
+            : null;
     }
 
     private sealed record NamedPicture(string Field, string Id, bool IsNew);

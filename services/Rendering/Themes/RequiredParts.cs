@@ -12,34 +12,20 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
     /// <summary>Other forms of the article's lead, each of which can take its place.</summary>
     public List<SafeHtml> Leads { get; } = [];
 
+    private bool IsWithdrawal =>
+        variables.Message?.Status is StatusCodes.Status410Gone or StatusCodes.Status451UnavailableForLegalReasons;
+
+    /// <summary>The parts without which the page misleads: corrections, a withdrawal's note and labels.</summary>
     public List<string> ListMissing(ReadOnlySpan<char> html)
     {
-        var missing = new List<string>();
-        if (!Has(html, variables.Page.Head))
-            missing.Add("templates/layout.liquid: put {{ page.head }} into the head element.");
-        if (!Has(html, variables.Page.Scripts))
-            missing.Add("templates/layout.liquid: put {{ page.scripts }} at the end of the body element.");
-        var parts = ListParts();
-        foreach (var part in parts)
-            if (!Has(html, part.Html))
-                missing.Add(DescribeMissing(part.Name));
-        if (!HasLead(html))
-            missing.Add(DescribeMissing("article.lead"));
-
+        var missing = ListAbsent(html, ListNotices());
         var labels = new RequiredLabels(variables);
-        if (!labels.HasAny && variables.Message is null)
+        if (!labels.HasAny && !IsWithdrawal)
             return missing;
         try
         {
-            // An article's text may name a sponsor or link to a sponsored story, which is not the theme's doing.
-            var own = PageWords.Remove(
-                html,
-                [variables.Page.Head, variables.Page.Breaking, .. parts.Select(part => part.Html)]
-            );
-            if (
-                variables.Message is { } message
-                && !PageWords.Read(own).Contains(PageWords.Fold(message.Text), StringComparison.Ordinal)
-            )
+            var own = RemoveParts(html);
+            if (IsWithdrawal && !HasMessage(own))
                 missing.Add(DescribeMissing("message.text"));
             if (labels.HasAny && labels.FindFault(own) is { } fault)
                 missing.Add($"{template}: {fault}");
@@ -49,6 +35,19 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
             missing.Add($"{template}: the page is too large to check.");
         }
         return missing;
+    }
+
+    /// <summary>The other parts that the page lacks. A theme of release 0.5 may leave them out on purpose.</summary>
+    public List<string> ListOmitted(ReadOnlySpan<char> html)
+    {
+        var omitted = ListAbsent(html, ListContents());
+        if (!Has(html, variables.Page.Head))
+            omitted.Add("templates/layout.liquid: put {{ page.head }} into the head element.");
+        if (!Has(html, variables.Page.Scripts))
+            omitted.Add("templates/layout.liquid: put {{ page.scripts }} at the end of the body element.");
+        if (!HasLead(html))
+            omitted.Add(DescribeMissing("article.lead"));
+        return omitted;
     }
 
     private static bool Has(ReadOnlySpan<char> html, SafeHtml? part)
@@ -69,6 +68,29 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
 
     private string DescribeMissing(string name) => $"{template}: {{{{ {name} }}}} is missing.";
 
+    private List<string> ListAbsent(ReadOnlySpan<char> html, List<Part> parts)
+    {
+        var absent = new List<string>();
+        foreach (var part in parts)
+            if (!Has(html, part.Html))
+                absent.Add(DescribeMissing(part.Name));
+        return absent;
+    }
+
+    // An article's text may name a sponsor or link to a sponsored story, which is not the theme's doing.
+    private string RemoveParts(ReadOnlySpan<char> html) =>
+        PageWords.Remove(
+            html,
+            [
+                variables.Page.Head,
+                variables.Page.Breaking,
+                .. ListNotices().Concat(ListContents()).Select(part => part.Html),
+            ]
+        );
+
+    private bool HasMessage(string html) =>
+        PageWords.Read(html).Contains(PageWords.Fold(variables.Message!.Text), StringComparison.Ordinal);
+
     private bool HasLead(ReadOnlySpan<char> html)
     {
         foreach (var lead in Leads)
@@ -77,13 +99,14 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
         return Has(html, variables.Article?.Lead);
     }
 
-    private List<Part> ListParts() =>
+    private List<Part> ListNotices() =>
+        [new("article.before_body", variables.Article?.BeforeBody), new("article.notes", variables.Article?.Notes)];
+
+    private List<Part> ListContents() =>
         [
             new("content", variables.Content),
             new("home.sponsor", variables.Home?.Sponsor),
-            new("article.before_body", variables.Article?.BeforeBody),
             new("article.body", variables.Article?.Body),
-            new("article.notes", variables.Article?.Notes),
             new("article.after_body", variables.Article?.AfterBody),
             new("list.content", variables.List?.Content),
             new("list.pagination", variables.List?.Pagination),

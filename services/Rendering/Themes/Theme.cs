@@ -9,21 +9,23 @@ namespace Broadsheet.Rendering.Themes;
 internal sealed record Theme
 {
     private readonly string[] templatesWithBlocks;
+    private readonly Dictionary<string, string> aliases;
 
     /// <exception cref="TemplateException">A template has a syntax error.</exception>
     public Theme(ThemeVersion version, IReadOnlyDictionary<string, byte[]> files)
     {
         Version = version;
-        Templates = files
+        var sources = files
             .Where(file => ThemePaths.IsTemplate(file.Key))
-            .ToDictionary(file => file.Key, file => new TemplateFile(file.Key, Encoding.UTF8.GetString(file.Value)));
+            .ToDictionary(file => file.Key, file => Encoding.UTF8.GetString(file.Value));
+        Templates = sources.ToDictionary(file => file.Key, file => new TemplateFile(file.Key, file.Value));
+        aliases = PartialNames.ListAliases(sources);
         string[] fronts = ["home", "list"];
         templatesWithBlocks = Array.FindAll(fronts, name =>
             !Templates.ContainsKey($"templates/{name}.liquid") || Mentions(name + ".blocks")
         );
 
-        bool Mentions(string variable) =>
-            Templates.Keys.Any(path => files[path].AsSpan().IndexOf(Encoding.UTF8.GetBytes(variable)) >= 0);
+        bool Mentions(string variable) => sources.Values.Any(text => text.Contains(variable, StringComparison.Ordinal));
     }
 
     public static Theme BuiltIn { get; } = FindShipped(ShippedThemes.BuiltInId)!;
@@ -47,8 +49,11 @@ internal sealed record Theme
     /// <summary>In a check: the values of its settings, in place of the site's.</summary>
     public Dictionary<string, string>? TrialSettings { get; init; }
 
-    /// <summary>Gets a message for each required part that a page lacks. A check collects them all.</summary>
+    /// <summary>Gets a message for each part without which a page misleads. A check collects them all.</summary>
     public Action<string> OnMissingPart { get; init; } = message => throw new TemplateException(message);
+
+    /// <summary>In a check: gets a message for each other part that a page lacks.</summary>
+    public Action<string>? OnOmittedPart { get; init; }
 
     /// <summary>The paths of the templates that it declares for editors to choose.</summary>
     public IEnumerable<string> CustomTemplates =>
@@ -70,7 +75,7 @@ internal sealed record Theme
         return Version.Manifest.Layouts.Count > 0 ? Version.Manifest.Layouts : BuiltIn.Version.Manifest.Layouts;
     }
 
-    public TemplateFile? FindPartial(string name) => Find($"partials/{name}.liquid");
+    public TemplateFile? FindPartial(string name) => Find(ThemePaths.GetPartial(aliases.GetValueOrDefault(name, name)));
 
     /// <summary>The URL of a file below <c>assets</c>; null if there is no such file.</summary>
     public string? FindAssetUrl(string name) =>
@@ -79,7 +84,7 @@ internal sealed record Theme
             : null;
 
     /// <summary>Renders a page's template and then the layout, in UTF-8.</summary>
-    /// <exception cref="TemplateException">A template failed, exceeded a limit, or lacks a required part.</exception>
+    /// <exception cref="TemplateException">A template failed, exceeded a limit, or would mislead.</exception>
     public byte[] Render(ThemeVariables variables, DateTimeOffset now, TimeZoneInfo zone)
     {
         // Only a stalled machine could make a shipped theme miss a deadline.
@@ -89,8 +94,14 @@ internal sealed record Theme
         var parts = new RequiredParts(variables, (template ?? layout).Path);
         if (template is not null)
             variables = variables with { Content = CreateRenderer().Render(template) };
-        return CreateRenderer()
-            .RenderUtf8(layout, IsBuiltIn ? null : html => parts.ListMissing(html).ForEach(OnMissingPart));
+        return CreateRenderer().RenderUtf8(layout, IsBuiltIn ? null : Inspect);
+
+        void Inspect(ReadOnlySpan<char> html)
+        {
+            parts.ListMissing(html).ForEach(OnMissingPart);
+            if (OnOmittedPart is not null)
+                parts.ListOmitted(html).ForEach(OnOmittedPart);
+        }
 
         TemplateRenderer CreateRenderer()
         {

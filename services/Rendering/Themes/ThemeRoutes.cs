@@ -50,11 +50,14 @@ internal static class ThemeRoutes
         return await next(invocation);
     }
 
-    public static async Task<ThemeReport> CheckAsync(HttpRequest request)
+    public static async Task<ThemeReport> CheckAsync(HttpRequest request, IOptions<SiteOptions> site)
     {
         var package = (await LimitedBody.ReadAsync(request, ThemeZip.MaxBytes, "")).Then(ThemeZip.Read);
-        return package.Ok ? ThemeChecker.Check(package.Value) : new([package.Problem.Detail], []);
+        return package.Ok ? ThemeChecker.CheckFor(site.Value, package.Value) : new([package.Problem.Detail], []);
     }
+
+    public static ThemeReport TrySettings(ThemeTrial trial, IOptions<SiteOptions> site) =>
+        ThemeChecker.CheckSettings(trial, site.Value);
 
     private static async Task<PageResponse> ServeAssetAsync(
         string folder,

@@ -14,6 +14,11 @@ public static class ThemePaths
     /// </summary>
     public const string ScriptRoot = "/_theme";
 
+    /// <summary>Begins the name of each built-in partial that is newer than release 0.5.</summary>
+    public const string ReservedPrefix = "broadsheet-";
+
+    public static string GetPartial(string name) => $"partials/{name}.liquid";
+
     public static bool IsTemplate(string path) =>
         path.Split('/')[0] is "templates" or "partials" && path.EndsWith(".liquid", StringComparison.Ordinal);
 

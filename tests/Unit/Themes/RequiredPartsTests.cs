@@ -1,10 +1,12 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Themes;
 using Broadsheet.Rendering.Themes.Checks;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Tests.Unit.Rendering;
+using Broadsheet.Web;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
@@ -25,14 +27,14 @@ public sealed class RequiredPartsTests
     [InlineData(Label + Lead, "article.notes")]
     [InlineData(Label + Lead + "{% capture n %}" + Notes + "{% endcapture %}", "article.notes")]
     [InlineData(Label + Lead + "<!-- " + Notes + " -->", "article.notes")]
-    [InlineData(Label + Notes + "{% assign lead = article | lead_tag: 'full' %}", "article.lead")]
-    [InlineData(Label + Notes + "{{ article.picture | picture_tag: 'full' }}", "article.lead")]
+    [InlineData(Label + Notes, null)]
+    [InlineData(Label + Notes + "{{ article.picture | picture_tag: 'full' }}", null)]
     [InlineData(Lead + Notes + "<i title='" + Label + "'></i>{% render 'other-stories' %}", "no label")]
     [InlineData(Label + Lead + "{% capture n %} " + Notes + "{% endcapture %}<!-- a -->{{ n | strip }}", null)]
     [InlineData(Label + Lead + "<!-- " + Notes + " -->" + Notes, null)]
     [InlineData("{{ article.label.text | upcase }}{{ article | lead_tag: 'full' }}" + Notes, null)]
     [InlineData("{{ article.label.text | downcase }}{% render 'other-stories' %}" + Lead + Notes, null)]
-    public void An_article_is_built_in_unless_its_parts_are_printed(string template, string? fault) =>
+    public void An_article_is_built_in_unless_its_notes_and_label_are_printed(string template, string? fault) =>
         AssertOutcome(
             ArticleView.Render(Context with { MostRead = [Paid] }, Paid, new()),
             "templates/article.liquid",
@@ -61,6 +63,14 @@ public sealed class RequiredPartsTests
         );
 
     [Fact]
+    public void An_article_without_its_notice_above_the_text_is_built_in()
+    {
+        var page = ArticleView.Render(Context, ArticleSamples.Plain(), new());
+        var model = (ArticleModel)page.Model! with { BeforeBody = SafeHtml.Format($"<p>Retracted</p>") };
+        AssertOutcome(page with { Model = model }, "templates/article.liquid", Text, "article.before_body");
+    }
+
+    [Fact]
     public void A_link_in_the_text_and_the_word_Opinion_are_not_the_themes_to_label()
     {
         var article = ArticleSamples.Plain() with
@@ -77,11 +87,13 @@ public sealed class RequiredPartsTests
     }
 
     [Theory]
-    [InlineData("{{ message.title }}", "message.text")]
-    [InlineData("{{ message.text | newline_to_br }}", null)]
-    public void A_withdrawal_keeps_its_note(string template, string? fault) =>
+    [InlineData(410, "{{ message.title }}", "message.text")]
+    [InlineData(451, "{{ message.title }}", "message.text")]
+    [InlineData(410, "{{ message.text | newline_to_br }}", null)]
+    [InlineData(400, "{{ message.title }}", null)]
+    public void A_withdrawal_keeps_its_note(int status, string template, string? fault) =>
         AssertOutcome(
-            MessageView.Render(Context, "Gone", "It's wrong.\r\nSorry <3", []),
+            MessageView.Render(Context, "Gone", "It's wrong.\r\nSorry <3", [], status),
             "templates/message.liquid",
             template,
             fault

@@ -34,14 +34,13 @@ public sealed class ThemeVariantTests
     }
 
     [Theory]
-    [InlineData("partials/front-block.liquid", "{% render 'band', band: block %}", "block.content")]
     [InlineData(
         "partials/front-block.liquid",
         "{{ block.content }}{% if block.layout == 'strip' %}{{ block.cards.first.headline }}{% endif %}",
         "no label"
     )]
     [InlineData("partials/footer.liquid", "{{ theme.lists.more.cards.first.headline }}", "no label")]
-    public void Blocks_and_lists_have_required_parts(string path, string template, string message) =>
+    public void Blocks_and_lists_need_their_labels(string path, string template, string message) =>
         Assert.Contains(Check(Declare(Fields), (path, template)).Errors, error => error.Contains(message));
 
     [Fact]

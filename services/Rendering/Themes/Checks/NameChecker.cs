@@ -130,7 +130,11 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
         var missing = theme
             .CustomTemplates.Except(theme.Templates.Keys)
             .Select(path => $"{ThemeManifest.FileName}: templates: {path} is missing.");
-        return new([.. errors, .. missing], [.. unused]);
+        var reserved = theme
+            .Templates.Keys.Except(Theme.BuiltIn.Templates.Keys)
+            .Where(path => path.StartsWith("partials/" + ThemePaths.ReservedPrefix, StringComparison.Ordinal))
+            .Select(path => $"{path}: a later release may use this name. Leave out {ThemePaths.ReservedPrefix}.");
+        return new([.. errors, .. missing], [.. unused, .. reserved]);
     }
 
     // Readers would get the model's debugging text.

@@ -27,8 +27,6 @@ internal sealed class PageChecker(SamplePage sample, string html)
                 HomeModel home => home with { Sponsor = Mark(home.Sponsor, "home.sponsor") },
                 ArticleModel article => article with
                 {
-                    Lead = Mark(article.Lead, "article.lead"),
-                    RenderLead = article.RenderLead is { } render ? place => Mark(render(place), "article.lead") : null,
                     BeforeBody = Mark(article.BeforeBody, "article.before_body"),
                     Body = Mark(article.Body, "article.body"),
                     Notes = Mark(article.Notes, "article.notes"),

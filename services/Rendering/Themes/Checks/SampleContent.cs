@@ -39,7 +39,7 @@ internal static class SampleContent
             Language = language,
             Footer = Markup,
             Rights = Markup,
-            Editions = [new() { Language = "de" }],
+            Editions = [new() { Language = language == "de" ? "en" : "de" }],
             Menu = [new() { Name = Markup, Address = MenuUrl }],
             Links = [new() { Name = Markup, Address = ImprintUrl }],
             Authors =

@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
+using Broadsheet.Site;
 using static Broadsheet.Rendering.Themes.Checks.SampleContent;
 
 namespace Broadsheet.Rendering.Themes.Checks;
@@ -13,12 +14,22 @@ internal static class SamplePages
 {
     public static IEnumerable<SamplePage> List() =>
         [
-            .. List("en", CreateFull, "with pictures, sponsors and corrections"),
-            .. List("fa", CreateBare, "in Persian, with long headlines and no pictures"),
+            .. List(CreateSite("en"), CreateFull, "with pictures, sponsors and corrections"),
+            .. List(CreateSite("fa"), CreateBare, "in Persian, with long headlines and no pictures"),
         ];
 
-    private static IEnumerable<SamplePage> List(string language, Func<int, string, Article> create, string kind)
+    /// <summary>A page of each template in a language, with a site's wording of a sponsor's label.</summary>
+    public static IEnumerable<SamplePage> ListIn(string language, SiteOptions real)
     {
+        const string Label = "sponsoredBy";
+        var site = CreateSite(language);
+        site.InterfaceText[language] = new() { [Label] = real.GetReaderTexts(language)[Label] };
+        return List(site, CreateFull, "in the language " + language).DistinctBy(sample => sample.Template);
+    }
+
+    private static IEnumerable<SamplePage> List(SiteOptions site, Func<int, string, Article> create, string kind)
+    {
+        var language = site.Language;
         var articles = Enumerable.Range(0, 40).Select(number => create(number, language)).ToList();
         var first = articles[0];
         var sections = articles
@@ -30,7 +41,7 @@ internal static class SamplePages
                 )
             )
             .ToList();
-        var context = new PageContext(CreateSite(language), sections.ConvertAll(entry => entry.Section))
+        var context = new PageContext(site, sections.ConvertAll(entry => entry.Section))
         {
             Now = Now,
             Breaking = articles[1],

@@ -3,12 +3,14 @@ using System.Globalization;
 using System.Text;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Templates;
+using Broadsheet.Site;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Themes.Checks;
 
 /// <summary>
-/// Checks a theme before readers get it: its syntax, names and assets, and then sample pages of every kind.
+/// Checks a theme before readers get it: its syntax, names and assets, and then sample pages of every kind. The main
+/// samples must be whole. On the others, which release 0.5 did not try, only a page that misleads is an error.
 /// </summary>
 public static class ThemeChecker
 {
@@ -27,8 +29,12 @@ public static class ThemeChecker
     private const int AlwaysTried = 8;
 
     private const int Attempts = 3;
+    private const int MaxLanguages = 40;
 
-    public static ThemeReport Check(ThemePackage package)
+    /// <summary>Checks a theme for any site, so that every language counts as in use.</summary>
+    public static ThemeReport Check(ThemePackage package) => CheckFor(null, package);
+
+    internal static ThemeReport CheckFor(SiteOptions? site, ThemePackage package)
     {
         var markup = MarkupChecker.Check(package);
         List<string> errors = [.. markup.Errors];
@@ -45,6 +51,8 @@ public static class ThemeChecker
                 CheckMain(theme, main, errors, warnings);
                 if (errors is [])
                     CheckVariants(theme, main, errors, warnings);
+                if (errors is [])
+                    CheckLanguages(theme, site, errors, warnings);
             }
         }
         catch (TemplateException exception)
@@ -54,17 +62,22 @@ public static class ThemeChecker
         return new([.. errors.Distinct().Take(MaxFindings)], [.. warnings.Distinct().Take(MaxFindings)]);
     }
 
-    /// <summary>The first failure that some settings cause. One that the defaults have too is not theirs.</summary>
-    internal static ThemeReport CheckSettings(ThemeTrial trial)
+    /// <summary>
+    /// The first page that some settings break: an error if it misleads, and otherwise a warning. A fault that the
+    /// defaults have too is not theirs.
+    /// </summary>
+    internal static ThemeReport CheckSettings(ThemeTrial trial, SiteOptions site)
     {
         var theme = new Theme(trial.Version, trial.Templates) { TimeLimit = TimeLimit };
         var main = ThemeSamples.ListMain(theme);
-        foreach (var sample in main.Concat(ThemeSamples.ListKinds(theme, main)))
-            if (
-                FindFailure(sample, theme with { TrialSettings = trial.Settings }) is { } failure
-                && FindFailure(sample, theme) is null
-            )
-                return new([failure], []);
+        var translated = ListLanguages(site).SelectMany(language => SamplePages.ListIn(language, site));
+        foreach (var sample in main.Concat(ThemeSamples.ListKinds(theme, main)).Concat(translated))
+        {
+            var fault = FindFailure(sample, theme with { TrialSettings = trial.Settings });
+            if (fault is null || FindFailure(sample, theme) is not null)
+                continue;
+            return fault.Kind == FaultKind.Misleads ? new([fault.Describe()], []) : new([], [fault.Describe()]);
+        }
         return new([], []);
     }
 
@@ -76,10 +89,12 @@ public static class ThemeChecker
         {
             var sample = plain with { Page = PageChecker.MarkComponents(plain.Page) };
             var missing = new List<string>();
-            var page = Read(sample, theme with { OnMissingPart = missing.Add });
+            var omitted = new List<string>();
+            var page = Read(sample, theme with { OnMissingPart = missing.Add, OnOmittedPart = omitted.Add });
             // The parsed page gives the more exact message for the same fault.
             var found = page.ListErrors(Read(sample, Theme.BuiltIn)).ToList();
             errors.AddRange(found is [] ? missing : found);
+            warnings.AddRange(found is [] ? omitted : []);
             warnings.AddRange(page.ListWarnings());
             hasMenu |= page.HasMenu;
             hasSignup |= page.HasSignup;
@@ -96,11 +111,9 @@ public static class ThemeChecker
     private static void CheckVariants(Theme theme, List<SamplePage> main, List<string> errors, List<string> warnings)
     {
         var kinds = ThemeSamples.ListKinds(theme, main);
-        if (FindFailure(kinds, theme) is { } fault)
-        {
-            errors.Add(fault);
+        Report(ListFaults(kinds, theme), "", errors, warnings);
+        if (errors is not [])
             return;
-        }
         var start = Stopwatch.GetTimestamp();
         var tried = 0;
         foreach (var (key, setting) in theme.Version.Manifest.Settings)
@@ -112,9 +125,33 @@ public static class ThemeChecker
                 warnings.Add($"{ThemeManifest.FileName}: there was no time to try all values, from {key} on.");
                 return;
             }
-            if (FindFailure(main.Concat(kinds), theme with { TrialSettings = new() { [key] = value } }) is { } failure)
-                errors.Add($"{failure} The setting {key} was {value}.");
+            var faults = ListFaults(main.Concat(kinds), theme with { TrialSettings = new() { [key] = value } });
+            Report(faults, $" The setting {key} was {value}.", errors, warnings);
         }
+    }
+
+    // A site may get an article in any language, but must not lose a theme over one that it has no edition for.
+    private static void CheckLanguages(Theme theme, SiteOptions? site, List<string> errors, List<string> warnings)
+    {
+        var used = site is null ? null : ListLanguages(site);
+        var known = UiStrings.Languages.Union(theme.Version.Manifest.Text.Keys.Where(SiteOptions.IsLanguageTag));
+        foreach (var language in (used ?? []).Union(known.Take(MaxLanguages)))
+        {
+            var faults = ListFaults(SamplePages.ListIn(language, site ?? new()), theme);
+            Report(faults, "", used?.Contains(language) == false ? warnings : errors, warnings);
+        }
+    }
+
+    private static List<string> ListLanguages(SiteOptions site) =>
+        [site.Language, .. site.Editions.Select(edition => edition.Language)];
+
+    private static void Report(List<SampleFault> faults, string cause, List<string> errors, List<string> warnings)
+    {
+        foreach (var fault in faults)
+            if (fault.Kind == FaultKind.Misleads)
+                errors.Add(fault.Describe() + cause);
+            else if (!warnings.Exists(known => known.StartsWith(fault.Message.TrimEnd('.'), StringComparison.Ordinal)))
+                warnings.Add(fault.Describe() + cause);
     }
 
     private static IEnumerable<string> ListValues(ThemeSetting setting) =>
@@ -127,24 +164,44 @@ public static class ThemeChecker
                 .Select(bound => bound.ToString(CultureInfo.InvariantCulture)),
         };
 
-    private static string? FindFailure(IEnumerable<SamplePage> samples, Theme theme) =>
-        samples.Select(sample => FindFailure(sample, theme)).FirstOrDefault(failure => failure is not null);
+    private static SampleFault? FindFailure(SamplePage sample, Theme theme) =>
+        ListFaults([sample], theme).Find(fault => fault.Kind != FaultKind.Omits);
 
-    private static string? FindFailure(SamplePage sample, Theme theme)
+    // Ends at the first page that readers would not get, because a slow theme would take minutes for them all.
+    private static List<SampleFault> ListFaults(IEnumerable<SamplePage> samples, Theme theme)
+    {
+        var faults = new List<SampleFault>();
+        foreach (var sample in samples)
+        {
+            var missing = new List<string>();
+            var omitted = new List<string>();
+            try
+            {
+                Render(sample, theme with { OnMissingPart = missing.Add, OnOmittedPart = omitted.Add });
+            }
+            catch (TemplateException exception)
+            {
+                return [.. faults, new(sample, FaultKind.Fails, exception.Message)];
+            }
+            if (missing is [var message, ..])
+                return [.. faults, new(sample, FaultKind.Misleads, message)];
+            faults.AddRange(omitted.Select(part => new SampleFault(sample, FaultKind.Omits, part)));
+        }
+        return faults;
+    }
+
+    private static PageChecker Read(SamplePage sample, Theme theme)
     {
         try
         {
-            Render(sample, theme);
-            return null;
+            return new(sample, Encoding.UTF8.GetString(Render(sample, theme)));
         }
         catch (TemplateException exception)
         {
-            return exception.Message;
+            var fault = new SampleFault(sample, FaultKind.Fails, exception.Message);
+            throw new TemplateException(fault.Describe(), exception);
         }
     }
-
-    private static PageChecker Read(SamplePage sample, Theme theme) =>
-        new(sample, Encoding.UTF8.GetString(Render(sample, theme)));
 
     private static byte[] Render(SamplePage sample, Theme theme, int attempt = 1)
     {
@@ -155,15 +212,10 @@ public static class ThemeChecker
                 throw new TemplateException($"templates/{sample.Template}.liquid: the page is larger than 1 MB.");
             return page;
         }
-        catch (TemplateException exception)
+        catch (TemplateException exception) when (exception.IsTimeout && attempt < Attempts)
         {
             // The machine may have been busy, or compiling the code of a filter.
-            if (exception.IsTimeout && attempt < Attempts)
-                return Render(sample, theme, attempt + 1);
-            throw new TemplateException(
-                $"{exception.Message.TrimEnd('.')}. It failed on {sample.Description}.",
-                exception
-            );
+            return Render(sample, theme, attempt + 1);
         }
     }
 }
