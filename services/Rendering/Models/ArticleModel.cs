@@ -41,7 +41,7 @@ internal sealed record ArticleModel
     /// <summary>Buttons to listen, resize, save and share. Put them in a flex row of the class <c>about</c>.</summary>
     public SafeHtml Tools { get; init; }
 
-    /// <summary>The lead picture with its caption, or a video that leads. Required, or else <c>lead_tag</c>.</summary>
+    /// <summary>The lead picture with its caption, or a video that leads. See also <c>lead_tag</c>.</summary>
     public SafeHtml Lead { get; init; }
 
     /// <summary>Whether <c>lead</c> is a picture.</summary>

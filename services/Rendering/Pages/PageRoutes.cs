@@ -10,7 +10,6 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Redirects;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Themes;
-using Broadsheet.Rendering.Themes.Checks;
 using Broadsheet.Site;
 using Broadsheet.Site.Addresses;
 using Broadsheet.Themes;
@@ -89,7 +88,7 @@ internal static partial class PageRoutes
         pages.MapSyndication();
         pages.MapThemes();
         routes.MapPost(ThemeReport.CheckPath, ThemeRoutes.CheckAsync).ExcludeFromDescription();
-        routes.MapPost(ThemeTrial.Path, ThemeChecker.CheckSettings).ExcludeFromDescription();
+        routes.MapPost(ThemeTrial.Path, ThemeRoutes.TrySettings).ExcludeFromDescription();
         pages.MapRedirects();
         VacantUrls.Map(routes);
         // For the site's own services: the gateway forwards only GET and HEAD to Rendering.
