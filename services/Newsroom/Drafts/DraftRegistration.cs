@@ -25,7 +25,7 @@ internal static class DraftRegistration
         services.AddScoped<DraftPreview>().AddScoped<DraftMail>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
         services.AddScoped<PublishFronts>();
-        services.AddScoped<ReviewNotices>();
+        services.AddScoped<ReviewNotices>().AddScoped<DraftInput>();
         services
             .AddScoped<PageDrafts>()
             .AddScoped<PagePublisher>()

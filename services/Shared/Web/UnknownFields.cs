@@ -46,6 +46,15 @@ public static class UnknownFields
         return unknown;
     }
 
+    /// <summary>Notes the names of fields that an endpoint knows and skips, for <see cref="Report"/>.</summary>
+    public static void NoteSkipped(HttpContext context, IReadOnlyList<string> names)
+    {
+        if (names.Count == 0)
+            return;
+        var noted = context.Features.Get<IgnoredNames>() ?? new([], []);
+        context.Features.Set(noted with { Names = [.. noted.Names, .. names] });
+    }
+
     /// <summary>The top-level fields that were noted.</summary>
     public static IReadOnlyList<KeyValuePair<string, JsonElement>> ListNoted(HttpContext context) =>
         context.Features.Get<IgnoredNames>()?.Fields ?? [];

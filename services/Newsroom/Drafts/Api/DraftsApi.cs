@@ -7,8 +7,6 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
-using Broadsheet.Site;
-using Broadsheet.Text;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
 
@@ -17,20 +15,6 @@ internal static class DraftsApi
 {
     private const int DefaultShareHours = 72;
     private const int MaxShareHours = 30 * 24;
-
-    private const int MaxFieldName = 80;
-
-    // An article that was read from the API has these too. They stay with the stored article.
-    private static readonly string[] SkippedFields =
-    [
-        "guid",
-        "firstPublished",
-        "updated",
-        "liveEnded",
-        "notes",
-        "embargo",
-        "status",
-    ];
 
     public static void MapDraftsApi(this RouteGroupBuilder drafts)
     {
@@ -95,16 +79,17 @@ internal static class DraftsApi
         DraftOpener opener,
         PageDrafts pages,
         DraftTranslator translator,
+        DraftInput input,
         UiText text
     ) => JsonBody.HandleAsync<NewDraft>(request, async sent =>
         {
             var cancellation = request.HttpContext.RequestAborted;
             var draft = sent switch
             {
-                { ArticleId: null, PageId: null, TranslateTo: null, IsQuickFix: false } => CheckContent(
+                { ArticleId: null, PageId: null, TranslateTo: null, IsQuickFix: false } => input.Check(
                     sent.Article ?? [],
-                    request,
-                    text
+                    request.HttpContext,
+                    "article."
                 ) ?? await workflow.CreateAsync(sent.Article ?? [], cancellation, sent.IsPage),
                 { Article: null, ArticleId: { } id, PageId: null, TranslateTo: null, IsPage: false } =>
                     await opener.OpenAsync(id, cancellation, sent.IsQuickFix),
@@ -130,13 +115,14 @@ internal static class DraftsApi
         int? version,
         HttpRequest request,
         DraftWorkflow workflow,
+        DraftInput input,
         UiText text
     ) => JsonBody.HandleAsync<JsonObject>(request, async article =>
             // An empty body would erase the text.
             article.Count == 0
                 ? new Problem(text["error.json", "$"]).ToResult()
                 : ToResponse(
-                    CheckContent(article, request, text)
+                    input.Check(article, request.HttpContext)
                         ?? await workflow.ReplaceAsync(id, article, version, request.HttpContext.RequestAborted)
                 ));
 
@@ -212,32 +198,6 @@ internal static class DraftsApi
         JsonBody.HandleAsync<PublishOrder>(request, async order =>
             (await publisher.PublishAsync(id, order, request.HttpContext.RequestAborted)).ToResult()
         );
-
-    private static Problem? CheckContent(JsonObject article, HttpRequest request, UiText text)
-    {
-        if (
-            article.Select(field => field.Key).Except([.. DraftArticle.Fields, .. SkippedFields]).FirstOrDefault() is
-            { } unknown
-        )
-            return new(
-                text[
-                    "draft.error.field",
-                    ("field", PlainText.ToLine(unknown, MaxFieldName)),
-                    ("fields", string.Join(", ", DraftArticle.Fields))
-                ]
-            );
-        // Skipping these could publish what must wait.
-        if (
-            article["embargo"] is not null
-            || DraftArticle.GetText(article["status"]) is not (null or nameof(ArticleStatus.Published))
-        )
-            return new(text["draft.error.lifecycle"]);
-        return
-            DraftArticle.GetSection(article) is [_, ..] section
-            && !request.HttpContext.Features.Get<Actor>()!.Reaches(SectionLimit.ToPath(section))
-            ? new(text["error.section"], StatusCodes.Status403Forbidden)
-            : null;
-    }
 
     private static IResult ToResponse(Result<Draft> draft) =>
         draft.Then<DraftReport>(found => DraftReport.Create(found)).ToResult();
