@@ -83,13 +83,15 @@ internal sealed class PostConverter(
         var draft = post.Draft with
         {
             Headline = title,
-            Embargo = post.Draft.Embargo > now ? post.Draft.Embargo : null,
+            Embargo = FindEmbargo(post.Draft),
             FirstPublished = post.Draft.FirstPublished ?? post.Draft.Embargo,
             FormerUrls = post.OldUrls,
         };
         if (title != PlainText.ToLine(post.Draft.Headline))
             notes.Add(new(ImportNote.Changed, title, $"The headline was cut to {MaxHeadline} characters."));
         var (target, reason) = ChooseTarget(post, draft);
+        if (target == ImportTarget.Draft && draft.Embargo is { } time)
+            notes.Add(new(ImportNote.Changed, title, $"A draft has no date. Give {time:u} when you publish it."));
         if (Clean(id, draft, target, reason, notes) is { } cleaned)
             yield return cleaned with
             {
@@ -106,6 +108,14 @@ internal sealed class PostConverter(
         passages = passages with { Headline = PlainText.ToLine($"Withheld passages: {title}", MaxHeadline) };
         if (Clean(DeriveId(id, "withheld"), passages, ImportTarget.Review, Withheld, notes) is { } withheld)
             yield return withheld;
+    }
+
+    // The normaliser would drop a date that is over two days ahead, and it does not decide about pages.
+    private DateTimeOffset? FindEmbargo(ArticleDraft draft)
+    {
+        if (draft.Embargo > now)
+            return draft.Embargo;
+        return ArticleNormalizer.IsComing(draft.FirstPublished, now) ? draft.FirstPublished : null;
     }
 
     private (ImportTarget Target, string? Reason) ChooseTarget(ArchivePost post, ArticleDraft draft)

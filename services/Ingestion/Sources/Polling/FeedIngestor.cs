@@ -194,7 +194,10 @@ internal sealed class FeedIngestor(
     ) =>
         PendingArticleFactory.Create(
             PublicationPolicy.Decide(
-                draft,
+                draft with
+                {
+                    IsScheduledByDate = false,
+                },
                 new(source.Policy, source.Profile),
                 site.Value.TimeZone,
                 now,

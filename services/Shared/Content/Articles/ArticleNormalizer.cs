@@ -46,7 +46,7 @@ public static class ArticleNormalizer
         List<string>? changes = null
     )
     {
-        draft = Schedule(draft, now);
+        draft = Schedule(draft, now, changes);
         var address = WebAddress.Resolve(draft.Address, defaults.Address);
         if (draft.Headline?.Length > MaxHeadline * PlainText.MaxRawPerKeptCharacter)
             return ArticleValidator.RejectHeadline(draft.Headline);
@@ -160,15 +160,19 @@ public static class ArticleNormalizer
     public static bool IsComing(DateTimeOffset? time, DateTimeOffset now) => time > now.AddMinutes(5);
 
     // Storage dates an article under embargo by its release. A coming date would outrank its corrections and its kill.
-    private static ArticleDraft Schedule(ArticleDraft draft, DateTimeOffset now) =>
-        draft.Embargo > now && draft.FirstPublished > now ? draft with { FirstPublished = null }
-        : draft.IsScheduledByDate && IsComing(KeepIfPlausible(draft.FirstPublished, now), now)
-            ? draft with
-            {
-                FirstPublished = null,
-                Embargo = draft.FirstPublished,
-            }
-        : draft;
+    private static ArticleDraft Schedule(ArticleDraft draft, DateTimeOffset now, List<string>? changes = null)
+    {
+        if (draft.Embargo > now)
+            return draft.FirstPublished > now ? draft with { FirstPublished = null } : draft;
+        // An entry of Atom may have no other date. A client of the API has a field for each.
+        var date = draft.IsVerbatim ? draft.FirstPublished : draft.FirstPublished ?? draft.Updated;
+        var isKill = draft is { Status: ArticleStatus.Withdrawn, IsVerbatim: false };
+        if (isKill || !draft.IsScheduledByDate || !IsComing(KeepIfPlausible(date, now), now))
+            return draft;
+        if (!draft.IsVerbatim)
+            changes?.Add($"Embargoed until {date:u}, because that is its date of publication.");
+        return draft with { FirstPublished = null, Embargo = date };
+    }
 
     private static Source CreateSource(ArticleDraft draft, SourceDefaults defaults, Uri? address) =>
         new()

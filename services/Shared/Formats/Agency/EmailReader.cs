@@ -136,6 +136,7 @@ internal static partial class EmailReader
                 Dateline = form.Texts("Dateline").FirstOrDefault(),
                 Body = AgencyText.ToHtml(body),
                 FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
+                IsScheduledByDate = false,
             }.AddOtherFields(form)
             : null;
 
@@ -236,6 +237,7 @@ internal static partial class EmailReader
                     Guid = GetGuid(message),
                     Headline = subject,
                     FirstPublished = message.Headers.Contains(HeaderId.Date) ? message.Date : null,
+                    IsScheduledByDate = false,
                     Language = message.Headers[HeaderId.ContentLanguage]?.Split(',')[0],
                     Pictures = [.. files.Select(file => new Picture { Address = file.Address })],
                 },

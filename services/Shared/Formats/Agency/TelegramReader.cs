@@ -87,6 +87,7 @@ internal static partial class TelegramReader
                 Types = parsed.IsAdvisory ? ["advisory"] : [],
                 Urgency = parsed.Urgency,
                 FirstPublished = sent,
+                IsScheduledByDate = false,
                 SourceName = agency?.Name,
                 Take = TakeMark.Find(parsed.Slug) ?? TakeMark.Find(string.Join('\n', text.EditorNotes), parsed.Slug),
             };

@@ -83,7 +83,6 @@ internal static partial class PostAssembler
                 Headline = headline ?? "Untitled",
                 Slug = draft.Slug?.Any(char.IsLetterOrDigit) == true ? draft.Slug : null,
                 Language = CorrectLanguage(draft.Language, $"{draft.Headline}\n{start}"),
-                IsScheduledByDate = true,
                 Doubts = report.Reason is { } reason ? [reason] : [],
             },
         };

@@ -63,8 +63,11 @@ public sealed record ArticleDraft
     /// <summary>Time before which the article must not be shown.</summary>
     public DateTimeOffset? Embargo { get; init; }
 
-    /// <summary>Whether a coming <see cref="FirstPublished"/> is meant. In a feed or page it is a wrong zone.</summary>
-    public bool IsScheduledByDate { get; init; }
+    /// <summary>
+    /// Whether a coming <see cref="FirstPublished"/> is an embargo. It is a wrong clock or zone if it says when a
+    /// message was sent, or if the item was found in public.
+    /// </summary>
+    public bool IsScheduledByDate { get; init; } = true;
 
     /// <summary>Time from which the article must no longer be shown.</summary>
     public DateTimeOffset? Expires { get; init; }

@@ -229,7 +229,6 @@ public sealed record ArticleRequest
             Embargo = Embargo,
             Doubts = [.. ReleaseTimeFields.List(this).Select(ReleaseTimeFields.DescribeDoubt)],
             DoubtEnds = DoubtEnds,
-            IsScheduledByDate = true,
             IsVerbatim = true,
             Urgency = Urgency,
             Kind = Kind,
