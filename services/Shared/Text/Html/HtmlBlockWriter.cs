@@ -398,29 +398,32 @@ internal class HtmlBlockWriter
 
     private void WriteRows(List<IElement> rows)
     {
-        var inHead = rows[0].ParentElement?.NodeName == "THEAD";
-        body.Append(inHead ? "<thead>" : "<tbody>");
-        foreach (var row in rows)
+        var spans = new RowSpans(rows);
+        WriteGroup("thead", 0, spans.HeadRows);
+        WriteGroup("tbody", spans.HeadRows, rows.Count);
+
+        void WriteGroup(string name, int start, int end)
         {
-            if (inHead && row.ParentElement?.NodeName != "THEAD")
+            if (start == end)
+                return;
+            body.Append('<').Append(name).Append('>');
+            for (var row = start; row < end; row++)
             {
-                body.Append("</thead><tbody>");
-                inHead = false;
+                body.Append("<tr>");
+                foreach (var cell in RowSpans.ListCells(rows[row]))
+                    WriteCell(cell, spans.CountRows(cell, row));
+                body.Append("</tr>");
             }
-            body.Append("<tr>");
-            foreach (var cell in row.Children.Where(cell => cell.NodeName is "TD" or "TH"))
-                WriteCell(cell);
-            body.Append("</tr>");
+            body.Append("</").Append(name).Append('>');
         }
-        body.Append(inHead ? "</thead>" : "</tbody>");
     }
 
-    private void WriteCell(IElement cell)
+    private void WriteCell(IElement cell, int rowSpan)
     {
         body.Append('<')
             .Append(cell.LocalName)
-            .Append(HtmlInlineWriter.NumberAttribute(cell, "colspan", 2, 100))
-            .Append(HtmlInlineWriter.NumberAttribute(cell, "rowspan", 2, 1_000))
+            .Append(HtmlInlineWriter.NumberAttribute(cell, "colspan", 2, RowSpans.MaxColumns))
+            .Append(rowSpan > 1 ? $" rowspan=\"{rowSpan}\"" : "")
             .Append('>');
         WriteContent(cell, compact: true);
         body.Append("</").Append(cell.LocalName).Append('>');
