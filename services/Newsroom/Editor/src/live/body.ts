@@ -1,14 +1,22 @@
 import { baseKeymap, toggleMark } from 'prosemirror-commands';
+import { gapCursor } from 'prosemirror-gapcursor';
 import { history, redo, undo } from 'prosemirror-history';
 import { keymap } from 'prosemirror-keymap';
 import { splitListItem } from 'prosemirror-schema-list';
 import { type Command, EditorState, Selection } from 'prosemirror-state';
+import { goToNextCell } from 'prosemirror-tables';
 import { EditorView } from 'prosemirror-view';
+import { uploadPicture } from '../library/picture-upload';
+import { find } from '../page/dom';
+import { request } from '../page/request';
 import { t } from '../page/text';
+import { pasteTable, prepareHtml } from '../text/editing/foreignPaste';
 import { findLink, removeLink, setLink, toUrl } from '../text/editing/links';
+import { isPending, pendingPlaces } from '../text/editing/pending';
+import { deleteTable, tableEditing } from '../text/editing/tables';
+import type { PasteHost } from '../text/host';
 import { parseArticle, serializeArticle } from '../text/model/article';
 import { findPart, isEmptyParagraph } from '../text/model/parts';
-import { parseInert } from '../text/model/readHtml';
 import { schema } from '../text/model/schema';
 import { askForUrl } from './question';
 
@@ -27,19 +35,27 @@ const plugins = [
     'Mod-i': toggleMark(schema.marks.em),
     'Shift-Enter': breakLine,
     Enter: splitListItem(schema.nodes.listItem),
+    Tab: goToNextCell(1),
+    'Shift-Tab': goToNextCell(-1),
   }),
   keymap(baseKeymap),
+  pendingPlaces,
+  gapCursor(),
+  tableEditing(),
 ];
 
-/** The text of a post. It has the articles' schema, so it keeps all markup, but has controls only for links. */
+/** The text of a post. It has the articles' schema, so it keeps all markup, but has few controls. */
 export class BodyField {
   private readonly view: EditorView;
+  private readonly deleteTableButton: HTMLElement;
   private base = { body: '' };
   private article = parseArticle(this.base);
 
-  constructor(place: HTMLElement, linkButton: HTMLElement, onChange: () => void) {
+  constructor(form: HTMLElement, onChange: () => void, notify: (message: string) => void) {
+    const host: PasteHost = { t, notify, upload: uploadPicture, clean: paste => request('POST', '/clean', paste) };
+    this.deleteTableButton = find('[data-delete-table]', form);
     this.view = new EditorView(
-      { mount: place },
+      { mount: find('[data-body]', form) },
       {
         state: this.createState(),
         attributes: ({ doc }) => ({
@@ -49,19 +65,24 @@ export class BodyField {
           dir: doc.textContent ? 'auto' : document.dir,
           'data-placeholder': doc.content.size > 2 ? '' : t('live.placeholder'),
         }),
-        transformPastedHTML: html => parseInert(html).innerHTML,
-        handlePaste: (view, _, { content }) => {
+        transformPastedHTML: prepareHtml,
+        handlePaste: (view, { clipboardData: data }, { content }) => {
+          if (data && pasteTable(view, host, data.getData('text/html'), data.getData('text/plain'))) return true;
           const text = content.textBetween(0, content.size, ' ').trim();
           const url = /^https?:/i.test(text) && toUrl(text);
           return !!url && setLink(url, text)(view.state, view.dispatch);
         },
         dispatchTransaction: transaction => {
-          this.view.updateState(this.view.state.apply(transaction));
+          this.show(this.view.state.apply(transaction));
           if (transaction.docChanged) onChange();
         },
       },
     );
-    linkButton.onclick = () => void this.editLink();
+    find('[data-link]', form).onclick = () => void this.editLink();
+    this.deleteTableButton.onclick = () => {
+      deleteTable(this.view.state, this.view.dispatch);
+      this.focus();
+    };
   }
 
   /** Blocks that were not edited keep their HTML exactly. */
@@ -74,7 +95,11 @@ export class BodyField {
   set html(body: string) {
     this.base = { body };
     this.article = parseArticle(this.base);
-    this.view.updateState(this.createState());
+    this.show(this.createState());
+  }
+
+  get isPasting(): boolean {
+    return isPending(this.view);
   }
 
   /** Removes a text from the start, and returns whether the field began with it. */
@@ -91,6 +116,11 @@ export class BodyField {
 
   focus(): void {
     this.view.focus();
+  }
+
+  private show(state: EditorState): void {
+    this.view.updateState(state);
+    this.deleteTableButton.hidden = !deleteTable(state);
   }
 
   private createState(): EditorState {

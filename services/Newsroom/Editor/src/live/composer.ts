@@ -25,7 +25,7 @@ export class Composer {
     this.headline = find('[name=headline]', form);
     this.keyEvent = find('[name=isKeyEvent]', form);
     this.error = find('[role=alert]', form);
-    this.body = new BodyField(find('[data-body]', form), find('[data-link]', form), onChange);
+    this.body = new BodyField(form, onChange, message => this.showError(message));
     this.headline.oninput = this.keyEvent.oninput = onChange;
     const file = find<HTMLInputElement>('[type=file]', form);
     find('[data-add-picture]', form).onclick = () => file.click();
@@ -126,6 +126,8 @@ export class Composer {
 
   private async submit(): Promise<void> {
     if (this.isSending) return;
+    // The person must see a paste, and its warnings, before readers do.
+    if (this.body.isPasting) return;
     const content = this.content;
     const undescribed = content.pictures.findIndex(picture => picture.alt === undefined);
     if (this.uploads > 0) return this.showError(t('live.uploading'));

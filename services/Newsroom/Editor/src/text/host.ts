@@ -65,6 +65,9 @@ export interface RecordingHost {
   createPreview(id: string, kind: 'video' | 'audio'): Preview;
 }
 
+/** The services that a paste from another program needs. */
+export type PasteHost = Pick<TextHost, 't' | 'upload' | 'clean' | 'notify'>;
+
 /** The services that the editor needs from the page around it. A rejection's `message` is shown to the user. */
 export interface TextHost {
   /** The UI text of a key, with its placeholders replaced. */

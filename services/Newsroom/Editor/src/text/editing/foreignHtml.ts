@@ -1,11 +1,11 @@
-import type { TextHost } from '../host';
+import type { PasteHost } from '../host';
 
 const inlinePicture = /(<img\b[^<>]*\ssrc=["'])data:(image\/[a-z]+);base64,([A-Za-z0-9+/=]+)/g;
 
 export const hasInlinePictures = (html: string): boolean => html.search(inlinePicture) >= 0;
 
 /** Uploads the pictures whose bytes are in the HTML, and names the site's copies in their place. */
-export async function uploadInlinePictures(html: string, host: TextHost): Promise<string> {
+export async function uploadInlinePictures(html: string, host: PasteHost): Promise<string> {
   const urls = new Map<string, string>();
   for (const [, , type = '', data = ''] of html.matchAll(inlinePicture)) {
     if (urls.has(data)) continue;
@@ -21,26 +21,6 @@ export async function uploadInlinePictures(html: string, host: TextHost): Promis
   return html.replace(inlinePicture, (whole, start: string, _, data: string) =>
     urls.has(data) ? start + (urls.get(data) ?? '') : whole,
   );
-}
-
-const isRunOfYears = ([first = 0, ...later]: number[]) =>
-  first > 1800 && first < 2200 && later.length > 0 && later.every((year, at) => Math.abs(year - first) === at + 1);
-
-/** Makes the first row of a pasted spreadsheet its header, if that row names the columns. */
-export function markHeaderRow(root: HTMLElement): void {
-  const table = root.childElementCount === 1 ? root.querySelector('table') : null;
-  const [first, ...others] = table?.rows ?? [];
-  if (!table || !first || others.length === 0 || table.querySelector('th')) return;
-  const isNumber = (cell: Element) => /\d/.test(cell.textContent) && !/\p{L}{2}/u.test(cell.textContent);
-  const numbers = [...first.cells].filter(isNumber).map(cell => Number(cell.textContent));
-  // Any numbers may head the columns if the corner is empty.
-  if (numbers.length > 0 && !isRunOfYears(numbers) && first.cells[0]?.textContent.trim()) return;
-  for (const cell of [...first.cells]) {
-    const header = Object.assign(root.ownerDocument.createElement('th'), { colSpan: cell.colSpan });
-    header.append(...cell.childNodes);
-    cell.replaceWith(header);
-  }
-  table.createTHead().append(first);
 }
 
 /** Turns a word processor's footnotes, whose paragraphs begin with the label of their link, into the editor's own. */

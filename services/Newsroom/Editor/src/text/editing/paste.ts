@@ -4,26 +4,21 @@ import type { EditorView } from 'prosemirror-view';
 import { isDocument, isRecording, isSubtitles } from '../../library/files';
 import type { TextHost } from '../host';
 import { findDepth, findPart, isEmptyParagraph, isInBody } from '../model/parts';
-import { markNodes, parseInert, readBlocks } from '../model/readHtml';
+import { parseInert } from '../model/readHtml';
 import { schema } from '../model/schema';
 import { acceptsBlocks, insert, moveCursor } from './blocks';
 import { addDocuments } from './documents';
-import { hasInlinePictures, markFootnotes, markHeaderRow, uploadInlinePictures } from './foreignHtml';
+import { pasteForeign, pasteTable, prepareHtml } from './foreignPaste';
+import { hasTable } from './foreignTables';
 import { readEmbedCode, setLink, toUrl } from './links';
-import { awaitAt } from './pending';
-import { isMarkdown, splitParagraphs } from './plainText';
+import { isMarkdown, isMarkdownTable, splitParagraphs } from './plainText';
 import { addRecordings } from './recordings';
 import { addPictures, setLead } from './uploads';
 
 const { nodes } = schema;
-const cleanerPatienceMs = 4000;
 const longestHeadline = 120;
 const players =
   /^https:\/\/(www\.|m\.)?(youtube\.com\/(watch|shorts|live)|youtu\.be\/|vimeo\.com\/\d|aparat\.com\/v\/)/;
-
-// Comments, hidden text and tracked deletions of word processors. Readers must not get them.
-const unpublished = `del, .msoDel, .MsoCommentReference, [data-style*="mso-element:comment"],
-  [data-style*="display:none"], [data-style*="mso-hide:all"]`;
 
 /** Handles what is pasted or dropped: pictures, URLs, and HTML from other programs. */
 export function pasteAndDrop(host: TextHost): Plugin {
@@ -36,7 +31,7 @@ export function pasteAndDrop(host: TextHost): Plugin {
       },
       transformCopied: withoutPart,
       // ProseMirror parses every paste, also one that is then handled below.
-      transformPastedHTML: html => parseInert(html).innerHTML,
+      transformPastedHTML: prepareHtml,
       handlePaste: (view, { clipboardData: data }) => data !== null && receive(view, host, data, isLiteral),
       handleDrop(view, event) {
         const target = view.posAtCoords({ left: event.clientX, top: event.clientY });
@@ -85,6 +80,10 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral
     addFiles(view, host, files, $from);
     return true;
   }
+  const takesTables = isInBody($from) && !$from.parent.type.spec.code;
+  if (!isLiteral && takesTables && pasteTable(view, host, html, text)) return true;
+  if (!isLiteral && !isInBody($from) && (hasTable(parseInert(html)) || isMarkdownTable(text)))
+    host.notify(host.t('text.table.asText'));
   const [first = '', ...rest] = splitParagraphs(text);
   // Two short lines are a headline that was broken; more is a story.
   const isStory = rest.length > 0 && (rest.length > 1 || text.length > longestHeadline || first.startsWith('# '));
@@ -121,72 +120,10 @@ function receive(view: EditorView, host: TextHost, data: DataTransfer, isLiteral
     dispatch(state.tr.replaceSelection(slice).setMeta('paste', true).scrollIntoView());
     return true;
   }
-  // Cells of a spreadsheet fill the table's cells.
+  // Cells of a spreadsheet fill the table's cells: see `pasteTable`.
   if (!html || (findDepth($from, 'table') && /<table/i.test(html))) return false;
   pasteForeign(view, host, html, text);
   return true;
 }
 
 const createParagraph = (text: string) => nodes.paragraph.create(null, text ? schema.text(text) : null);
-
-/** The server's version of pasted HTML, or without that of Markdown; null if it takes too long. */
-async function clean(host: TextHost, pasted: string | null, markdown: string) {
-  const html = pasted && hasInlinePictures(pasted) ? await uploadInlinePictures(pasted, host) : pasted;
-  const patience = new Promise<null>(resolve => setTimeout(resolve, cleanerPatienceMs, null));
-  const cleaning = host.clean(html === null ? { markdown } : { html }).catch(() => null);
-  return { html, cleaned: await Promise.race([cleaning, patience]) };
-}
-
-function pasteForeign(view: EditorView, host: TextHost, pasted: string | null, text: string): void {
-  view.dispatch(view.state.tr.deleteSelection());
-  const cleaning = clean(host, pasted, text);
-  void awaitAt(view, view.state.selection.from, host.t('text.pasting'), cleaning, ({ html, cleaned }, pos) => {
-    const root = parseInert(cleaned?.html ?? html ?? '');
-    if (!cleaned) root.querySelectorAll(unpublished).forEach(element => element.remove());
-    if (!cleaned && html === null)
-      for (const line of splitParagraphs(text)) root.appendChild(document.createElement('p')).append(line);
-    markHeaderRow(root);
-    const { tr } = view.state;
-    const at = isInBody(tr.doc.resolve(pos)) ? pos : findPart(tr.doc, 'body').start;
-    const isCursorThere = tr.selection.empty && tr.selection.from === at;
-    const slice = readSlice(root, text, tr.doc.resolve(at));
-    let end = at;
-    tr.replaceRange(at, at, slice)
-      .mapping.maps.at(-1)
-      ?.forEach((_from, _to, _start, inserted) => (end = inserted));
-    if (isCursorThere) moveCursor(tr, end, slice.content.lastChild?.isLeaf ? 1 : -1);
-    view.dispatch(tr.setMeta('paste', true));
-    if (!cleaned) host.notify(host.t(html === null ? 'text.markdownAsText' : 'text.pastedUncleaned'));
-    else if (cleaned.changes.length > 0) host.notify(host.t('text.pastedWithChanges', cleaned.changes.join(' ')));
-  });
-}
-
-function readSlice(root: HTMLElement, text: string, $target: ResolvedPos): Slice {
-  // The cleaner gives every picture an alt attribute, but nobody has called these decorative.
-  root.querySelectorAll("img[alt='']").forEach(image => image.removeAttribute('alt'));
-  // It also calls the first note of every text note-1, and the article may have that one.
-  const prefix = `${Math.random().toString(36).slice(2, 8)}-`;
-  for (const link of root.querySelectorAll('a')) {
-    if (link.id) link.id = prefix + link.id;
-    const href = link.getAttribute('href');
-    if (href?.startsWith('#')) link.setAttribute('href', `#${prefix}${href.slice(1)}`);
-  }
-  markFootnotes(root);
-  markNodes(root);
-  const blocks = readBlocks(root);
-  const [first, last] = [blocks.child(0), blocks.child(blocks.childCount - 1)];
-  // Items that are pasted into a list become its own.
-  if (first.firstChild?.type === nodes.listItem && first === last && findDepth($target, 'listItem'))
-    return Slice.maxOpen(blocks, false);
-  if (blocks.childCount > 1 || first.type !== nodes.paragraph)
-    return new Slice(blocks, first.type === nodes.paragraph ? 1 : 0, last.type === nodes.paragraph ? 1 : 0);
-  // Words within a sentence keep the spaces around them.
-  const space = (isThere: boolean) => Fragment.from(isThere ? schema.text(' ') : null);
-  return new Slice(
-    space(text.startsWith(' '))
-      .append(first.content)
-      .append(space(text.endsWith(' '))),
-    0,
-    0,
-  );
-}

@@ -6,11 +6,20 @@ const blockSigns = /^(#{1,6} \S|```|\|? ?:?-{3,}:? ?\|)/m;
 const inlineSigns = /\*\*[^*\s][^*\n]*\*\*|\[[^[\]\n]+\]\((https?:|mailto:|\/)[^)\s]*\)/;
 const listItem = /^([-*+]|\d{1,3}\.) \S/;
 
+// The line below a table's headings, as in GitHub Flavored Markdown.
+const isTableRule = (line: string) => line.includes('|') && /^\|?( *:?-+:? *(\||$))+$/.test(line.trim());
+
+/** Whether a text is a table in Markdown, and nothing else. */
+export function isMarkdownTable(text: string): boolean {
+  const lines = text.trim().split(/\r?\n/);
+  return isTableRule(lines[1] ?? '') && lines.every(line => line.includes('|'));
+}
+
 /** Whether a text has signs that are hardly anything but Markdown. */
 export function isMarkdown(text: string): boolean {
   const lines = text.split(/\r?\n/);
   const hasList = lines.some((line, index) => listItem.test(line) && listItem.test(lines[index + 1] ?? ''));
-  return hasList || blockSigns.test(text) || inlineSigns.test(text);
+  return hasList || lines.slice(1).some(isTableRule) || blockSigns.test(text) || inlineSigns.test(text);
 }
 
 /** The paragraphs of a text. Each line is one, except where a program has wrapped the lines. */

@@ -1,19 +1,39 @@
-import { type Command, Plugin, type PluginSpec } from 'prosemirror-state';
+import { type Command, type EditorState, Plugin, type PluginSpec, type Transaction } from 'prosemirror-state';
 import * as tables from 'prosemirror-tables';
 import { findDepth } from '../model/parts';
-import { moveCursor } from './blocks';
+import { schema } from '../model/schema';
+import { createEmpty, moveCursor } from './blocks';
 
 /** Cell selection and repair of tables. Each browser repairs only after its own steps, or all would add the cell. */
 export function tableEditing(): Plugin {
   const spec = tables.tableEditing().spec as PluginSpec<unknown>;
   return new Plugin({
     ...spec,
-    appendTransaction: (transactions, before, after) =>
-      transactions.some(tr => tr.getMeta('remote')) ? null : spec.appendTransaction?.(transactions, before, after),
+    appendTransaction(transactions, before, after) {
+      if (transactions.some(tr => tr.getMeta('remote'))) return null;
+      const repair = spec.appendTransaction?.(transactions, before, after);
+      return repair?.docChanged ? (fillShortRows(after) ?? repair) : repair;
+    },
   });
 }
 
-const deleteTable: Command = ({ selection: { $from }, tr }, dispatch) => {
+// ProseMirror's repair may add cells at the start of a row, which moves the others under the wrong headings.
+function fillShortRows({ doc, tr }: EditorState): Transaction | null {
+  doc.descendants((node, pos) => {
+    if (node.type !== schema.nodes.table) return !node.isTextblock;
+    const problems = tables.TableMap.get(node).problems ?? [];
+    for (const problem of problems) {
+      if (problem.type !== 'missing') continue;
+      const end = doc.resolve(pos + 1).posAtIndex(problem.row + 1) - 1;
+      const cells = Array.from({ length: problem.n }, () => createEmpty(schema.nodes.cell));
+      tr.insert(tr.mapping.map(end), cells);
+    }
+    return false;
+  });
+  return tr.docChanged ? tr : null;
+}
+
+export const deleteTable: Command = ({ selection: { $from }, tr }, dispatch) => {
   const depth = findDepth($from, 'tableFigure');
   if (depth) dispatch?.(moveCursor(tr.delete($from.before(depth), $from.after(depth)), $from.before(depth)));
   return depth > 0;

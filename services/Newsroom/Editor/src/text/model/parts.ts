@@ -3,8 +3,9 @@ import { schema } from './schema';
 
 const order = ['headline', 'standfirst', 'lead', 'body'] as const;
 
-/** A part of the document, with the positions of the start and the end of its content. */
+/** A part of the document, with the positions of the start and the end of its content. A live post is a body alone. */
 export function findPart(doc: Node, name: (typeof order)[number]): { node: Node; start: number; end: number } {
+  if (doc.type.name === name) return { node: doc, start: 0, end: doc.content.size };
   const index = order.indexOf(name);
   const start = doc.resolve(0).posAtIndex(index) + 1;
   const node = doc.child(index);
@@ -12,7 +13,7 @@ export function findPart(doc: Node, name: (typeof order)[number]): { node: Node;
 }
 
 export function isInBody($pos: ResolvedPos): boolean {
-  return $pos.depth > 0 && $pos.node(1).type === schema.nodes.body;
+  return $pos.doc.type === schema.nodes.body || ($pos.depth > 0 && $pos.node(1).type === schema.nodes.body);
 }
 
 /** The depth of the innermost node around a position that has one of these types; 0 if there is none. */

@@ -1,6 +1,7 @@
 import { DOMParser as SchemaParser, type Fragment } from 'prosemirror-model';
 import { findCopy, type Picture, toPictureKey } from './media';
 import { schema } from './schema';
+import { fitSpans } from './tableSpans';
 
 export const embedSign = '▶ ';
 export const backSign = '↩\uFE0E';
@@ -107,6 +108,7 @@ function markImage(image: HTMLImageElement, pictures: Picture[]) {
 }
 
 function markTable(table: HTMLTableElement) {
+  fitSpans(table);
   const figure = create(table, 'div', 'tableFigure');
   table.replaceWith(figure);
   figure.append(createCaption(table, table.caption), table);

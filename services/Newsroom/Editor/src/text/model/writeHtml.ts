@@ -121,10 +121,19 @@ function writeTable(caption: Node, table: Node, notes: NoteNumbers): string {
     return `${startTag(tag, Object.fromEntries(spans))}${writeCompact(cell, notes)}</${tag}>`;
   };
   const rows = table.children.map(row => `<tr>${row.children.map(writeCell).join('')}</tr>`);
-  const firstOfBody = table.children.findIndex(row => !row.attrs.isHead);
-  const head = rows.splice(0, firstOfBody < 0 ? rows.length : firstOfBody);
+  const head = rows.splice(0, countHeadRows(table));
   const title = wrap('caption', caption.attrs, writeCompact(caption, notes));
   return wrap('table', {}, title + wrap('thead', {}, head.join('')) + wrap('tbody', {}, rows.join('')));
+}
+
+// A browser ends each span with the head, so the head takes the rows that its cells were merged with.
+function countHeadRows(table: Node): number {
+  let count = 0;
+  for (const [at, row] of table.children.entries()) {
+    if (at >= count && !row.attrs.isHead) break;
+    count = Math.max(count, at + 1, ...row.children.map(cell => at + Number(cell.attrs.rowspan)));
+  }
+  return count;
 }
 
 function writeNoteReference(reference: Node, notes: NoteNumbers): string {
