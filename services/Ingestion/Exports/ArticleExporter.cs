@@ -54,7 +54,6 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             };
     }
 
-    // WordPress would publish a scheduled post by itself, and no source could stop it there.
     /// <summary>The slug in an article's URL. Making it anew could give another, because the rules change.</summary>
     public static string GetSlug(Article article)
     {
@@ -62,6 +61,7 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
         return article.Slug ?? segment.Replace("-" + article.Id, "", StringComparison.Ordinal);
     }
 
+    // WordPress would publish a scheduled post by itself, and no source could stop it there.
     private static string ChooseStatus(Article article, string state)
     {
         if (state != ArticleStates.Published)
