@@ -67,8 +67,8 @@ internal sealed class BlockForms(
         var saved = await api.Fronts.SetDraftAsync(id, front.Draft, blocks, front.Version);
         if (!saved.Ok)
             return Render(front, block, key, words, saved.Problem);
-        await audit.RecordAsync(actor, "front.changed", "/" + FrontId.GetAddress(id), FrontOverview.GetUrl(id));
-        return Results.Redirect(FrontOverview.GetUrl(id) + "?done=blockSaved#front-blocks");
+        await audit.RecordAsync(actor, "front.changed", "/" + FrontId.GetAddress(id), FrontLinks.GetUrl(id));
+        return Results.Redirect(FrontLinks.GetUrl(id) + "?done=blockSaved#front-blocks");
     }
 
     private static int FindIndex(FrontReport front, string key) =>

@@ -59,7 +59,7 @@ internal sealed class FrontActions(
                 : done;
         // The subject is the page. A headline would outlive the erasure of its article here.
         if (done.Value.Version != front.Version)
-            await audit.RecordAsync(actor, "front." + act, "/" + FrontId.GetAddress(id), FrontOverview.GetUrl(id));
+            await audit.RecordAsync(actor, "front." + act, "/" + FrontId.GetAddress(id), FrontLinks.GetUrl(id));
         return done;
 
         async Task<Result<FrontReport>> ScheduleAsync() =>
@@ -80,7 +80,7 @@ internal sealed class FrontActions(
             return new Problem(text["fronts.error.noPin"], StatusCodes.Status409Conflict);
         if (await api.Articles.UnpinAsync(articleId) is { } problem)
             return problem;
-        await audit.RecordAsync(actor, "front.unpinned", front.Path, FrontOverview.GetUrl(front.Id));
+        await audit.RecordAsync(actor, "front.unpinned", front.Path, FrontLinks.GetUrl(front.Id));
         return front;
     }
 

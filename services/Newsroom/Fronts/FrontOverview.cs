@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Newsroom.Fronts;
@@ -15,11 +16,9 @@ public sealed record FrontOverview(FrontReport Front, string Title, IReadOnlyLis
     /// <summary>The articles that the search offers; null if it failed.</summary>
     public IReadOnlyList<ListedArticle>? Found { get; init; }
 
-    public string Url => GetUrl(Front.Id);
+    public string Url => FrontLinks.GetUrl(Front.Id);
 
     /// <summary>Path of a front's editor.</summary>
-    public static string GetUrl(string id) => "/newsroom/fronts/" + Uri.EscapeDataString(id);
-
     public FrontRow? FindRow(string? articleId) =>
         articleId is null ? null : Rows.FirstOrDefault(row => row.ArticleId == articleId);
 }

@@ -86,7 +86,7 @@ internal static class FrontRoutes
             var query = values
                 .Where(pair => pair.Value.Length > 0)
                 .ToDictionary(pair => pair.Name, string? (pair) => pair.Value);
-            return Results.Redirect(FrontOverview.GetUrl(id) + QueryString.Create(query));
+            return Results.Redirect(FrontLinks.GetUrl(id) + QueryString.Create(query));
         }
         var isEdit = form.Action == "edit";
         var front = await overviews.ReadAsync(id, isEdit ? null : form.Words);

@@ -4,7 +4,6 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
-using Broadsheet.Newsroom.Fronts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
@@ -57,23 +56,22 @@ internal sealed class PublishFronts(
             if (!sent.Ok)
             {
                 var reason = text.Translate(sent.Problem).Detail;
-                notices.Add(text["publish.frontUnsaved", ("front", GetName(one.Front, text)), ("reason", reason)]);
+                notices.Add(
+                    text["publish.frontUnsaved", ("front", FrontLinks.GetName(one.Front, text)), ("reason", reason)]
+                );
                 continue;
             }
             confirmed.Add(one);
-            await audit.RecordAsync(actor, "front.changed", sent.Value.Path, FrontOverview.GetUrl(one.Front));
+            await audit.RecordAsync(actor, "front.changed", sent.Value.Path, FrontLinks.GetUrl(one.Front));
         }
         foreach (var front in fronts)
         {
             var isConfirmed = front.All(found =>
                 confirmed.Exists(one => one.Front == front.Key && one.Replaces == found.Slot.Headline)
             );
-            var words = isConfirmed ? "" : text["publish.frontOutdated", GetName(front.Key, text)];
+            var words = isConfirmed ? "" : text["publish.frontOutdated", FrontLinks.GetName(front.Key, text)];
             notice = notice?.Replace(SlotHeadlines.DescribeOutdated(front.Key), words, StringComparison.Ordinal);
         }
         return ChangeReport.JoinNotices([notice?.Trim(), .. notices]);
     }
-
-    public static string GetName(string frontId, UiText text) =>
-        frontId == FrontId.ForHome("") ? text["fronts.home"] : "/" + FrontId.GetAddress(frontId);
 }

@@ -45,7 +45,7 @@ internal sealed partial class SiteChecklist(
             yield break;
         foreach (var (id, slot) in SlotHeadlines.List(records, draft.ArticleId, time.GetUtcNow()))
             yield return new(
-                text["check.frontHeadline", ("front", PublishFronts.GetName(id, text)), ("headline", slot.Headline)],
+                text["check.frontHeadline", ("front", FrontLinks.GetName(id, text)), ("headline", slot.Headline)],
                 null,
                 false
             );
