@@ -111,6 +111,7 @@ public sealed class EventFormatTests
         Embargo = Noon.AddHours(-3),
         Expires = Noon.AddDays(1),
         Urgency = 3,
+        BreakingSince = Noon.AddHours(-1),
         Kind = ArticleKind.Analysis,
         LiveEnded = Noon,
         KeyPoints = ["She stays."],

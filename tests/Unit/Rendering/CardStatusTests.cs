@@ -44,7 +44,8 @@ public sealed class CardStatusTests : RenderingServiceTestBase
         var later = note with { Kind = ArticleNoteKind.Update, Time = note.Time.AddHours(1) };
         await Model.StoreAsync([ArticleSamples.Published(First with { Version = 2, Notes = [note, later] })], default);
 
-        Assert.Equal(label, FindCard((await ReadAsync("/")).Page, First).QuerySelector(".meta b")!.TextContent);
+        var (latest, _) = await ReadAsync("/latest");
+        Assert.Equal(label, FindCard(latest, First).QuerySelector(".meta b")!.TextContent);
         var (article, _) = await ReadAsync(First.Path!);
         var link = article.QuerySelector(".about .updated a")!;
         Assert.Equal(name, link.TextContent);
