@@ -77,13 +77,20 @@ internal abstract record ArticleCommand
     /// <param name="Until">Its new embargo; null if it does not come out.</param>
     public sealed record HoldTranslation(DateTimeOffset? From, DateTimeOffset? Until) : ArticleCommand;
 
-    /// <summary>The original of this translation has a new restriction. An empty list means that it was free.</summary>
-    public sealed record FollowRestriction(string OriginalId, IReadOnlyList<string> From, IReadOnlyList<string> To)
-        : ArticleCommand
+    /// <summary>The original of this translation has changed in a way that its readers must get too.</summary>
+    public abstract record FollowOriginal(string OriginalId) : ArticleCommand
     {
         /// <summary>The article at which the change began, if it has passed through other translations.</summary>
         public string? RootId { get; init; }
     }
+
+    /// <summary>The original has a new restriction. An empty list means that it was free.</summary>
+    public sealed record FollowRestriction(string OriginalId, IReadOnlyList<string> From, IReadOnlyList<string> To)
+        : FollowOriginal(OriginalId);
+
+    /// <summary>The original's retraction was added, reworded or removed. Null means none.</summary>
+    public sealed record FollowRetraction(string OriginalId, ArticleNote? From, ArticleNote? To)
+        : FollowOriginal(OriginalId);
 
     /// <summary>Another article was pinned at this place.</summary>
     public sealed record DisplacePin(int Place) : ArticleCommand;

@@ -91,7 +91,7 @@ internal sealed partial class ArticleEditor(
                 return new Transition(current, current);
             if (await SaveAsync(decision.Value, current, cancellation, command) is not { } saved)
                 continue;
-            var patience = command is ArticleCommand.FollowRestriction ? TranslationAnnounceTimeout : AnnounceTimeout;
+            var patience = command is ArticleCommand.FollowOriginal ? TranslationAnnounceTimeout : AnnounceTimeout;
             if (!saved.Announced)
                 await AnnounceAsync(saved, current, patience, cancellation);
             return new Transition(current!, saved);
@@ -148,7 +148,11 @@ internal sealed partial class ArticleEditor(
         // Also first, so that a crash in between leaves no translation with more readers than its original.
         var follow = RestrictionRules.CreateCommand(current?.Article, next.Article, cause);
         if (follow is not null && RestrictionRules.IsNarrowing(follow))
-            await RestrictTranslationsAsync(follow, cancellation);
+            await ChangeTranslationsAsync(follow, cancellation);
+        // Likewise, it leaves no translation that still makes a retracted claim.
+        var retraction = TranslationRetraction.CreateCommand(current?.Article, next.Article, cause);
+        if (retraction is { From: null })
+            await ChangeTranslationsAsync(retraction, cancellation);
         if (!await store.SaveAsync(next, current, cancellation))
             return null;
         foreach (var plan in current is null ? [] : ChangeEffects.FindStoppedPlans(current, next))
@@ -157,24 +161,33 @@ internal sealed partial class ArticleEditor(
             Log.WithdrawnBySource(logger, next.Id);
         // For added readers, and for translations that were stored meanwhile. It must finish if the sender goes away.
         if (follow is not null)
-            await RestrictTranslationsAsync(follow, CancellationToken.None);
+            await ChangeTranslationsAsync(follow, CancellationToken.None);
+        if (retraction is not null)
+            await ChangeTranslationsAsync(retraction, CancellationToken.None);
         return next;
     }
 
-    /// <summary>Restricts a new translation whose original was stored or restricted at the same moment.</summary>
-    public async Task<StoredArticle> FollowOriginalAsync(StoredArticle translation, CancellationToken cancellation)
+    /// <summary>Updates a new translation whose original was stored, restricted or retracted at that moment.</summary>
+    public async Task<StoredArticle> FollowOriginalAsync(
+        StoredArticle translation,
+        bool inheritsReaders,
+        CancellationToken cancellation
+    )
     {
-        var original = await store.FindAsync(translation.Article.TranslationOf!.Id, cancellation);
-        if (original is null || RestrictionRules.CreateCommand(null, original.Article) is not { } follow)
+        if (await store.FindAsync(translation.Article.TranslationOf!.Id, cancellation) is not { } original)
             return translation;
-        return (await ExecuteAsync(translation.Id, follow, cancellation)).Value?.After ?? translation;
+        ArticleCommand?[] commands =
+        [
+            inheritsReaders ? RestrictionRules.CreateCommand(null, original.Article) : null,
+            TranslationRetraction.CreateCommand(null, original.Article),
+        ];
+        foreach (var command in commands.OfType<ArticleCommand>())
+            translation = (await ExecuteAsync(translation.Id, command, cancellation)).Value?.After ?? translation;
+        return translation;
     }
 
     // Leaves the root out, because articles may name each other as their originals.
-    private async Task RestrictTranslationsAsync(
-        ArticleCommand.FollowRestriction follow,
-        CancellationToken cancellation
-    )
+    private async Task ChangeTranslationsAsync(ArticleCommand.FollowOriginal follow, CancellationToken cancellation)
     {
         var translations = await ListTranslationsAsync(follow.OriginalId, cancellation);
         var others = translations.Where(translation => translation.Id != follow.RootId);

@@ -26,6 +26,10 @@ internal static class ArticleVersioning
         if (command is not null)
             wanted = WaitingWriteRules.ApplyTakedowns(wanted, command, site, now);
         wanted = TranslationHold.Follow(current, wanted, command);
+        wanted = wanted with
+        {
+            Article = TranslationRetraction.Inherit(current?.Article, wanted.Article, command?.OriginalState?.Article),
+        };
         wanted = wanted with { Article = PlacedRecordings.AddUploads(wanted.Article, site.IsOwnUrl) };
         // No sender decides these, so their absence from a copy or an edit is no change.
         if (command is not ArticleCommand.FollowRecording)

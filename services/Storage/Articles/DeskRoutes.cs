@@ -193,6 +193,11 @@ internal static class DeskRoutes
             if (next is not null && TranslationHold.Describe(copy.Article, next) is { } held)
                 changes.Add(held);
             if (
+                next is not null
+                && TranslationRetraction.Describe(current?.Article, next.Article, copy.Article) is { } retracted
+            )
+                changes.Add(retracted);
+            if (
                 copy.Article is { SponsoredBy: null, TranslationOf: { } link }
                 && await editor.FindAsync(link.Id, cancellation) is { Article.SponsoredBy: not null }
             )

@@ -116,11 +116,8 @@ internal sealed class StoreArticle(
             next = await saveTask;
             if (next is null)
                 continue;
-            if (
-                received.Article.RestrictedTo is null
-                && RestrictionRules.IsNewTranslation(current?.Article, next.Article)
-            )
-                next = await editor.FollowOriginalAsync(next, cancellation);
+            if (RestrictionRules.IsNewTranslation(current?.Article, next.Article))
+                next = await editor.FollowOriginalAsync(next, received.Article.RestrictedTo is null, cancellation);
             if (!next.Has(received.Article.Id))
             {
                 // The received copy no longer matches the article. Announce the article without it, then store the copy
