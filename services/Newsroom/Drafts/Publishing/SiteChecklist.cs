@@ -89,14 +89,18 @@ internal sealed partial class SiteChecklist(
             ? original.ReadArticle()!.Embargo
             : null;
 
-    /// <summary>Warns a duplicate that it may have the words of an article that was killed or erased since.</summary>
-    public async Task<List<ChecklistItem>> CheckCopyAsync(Draft draft) =>
-        draft is { ArticleId: null, CopiedArticleId: { } id }
-        && await api.Articles.FindAsync(id)
-            is { Value.State: ArticleStates.Killed }
-                or { Problem.Status: StatusCodes.Status404NotFound }
-            ? [new(text["check.copyOfKilled"], null, false)]
-            : [];
+    /// <summary>Warns a duplicate that it may have words that were taken back, or are not out yet.</summary>
+    public async Task<List<ChecklistItem>> CheckCopyAsync(Draft draft)
+    {
+        if (draft is not { ArticleId: null, CopiedArticleId: { } id })
+            return [];
+        var source = await api.Articles.FindAsync(id);
+        if (source is { Value.State: ArticleStates.Killed } or { Problem.Status: StatusCodes.Status404NotFound })
+            return [new(text["check.copyOfKilled"], null, false)];
+        if (source.Value?.State == ArticleStates.Embargoed && source.Value.ReadArticle()?.Embargo is { } end)
+            return [new(text["translate.embargoed", text.FormatTime(end)], null, false)];
+        return source.Value?.IsRetracted() == true ? [new(text["check.copyOfRetracted"], null, false)] : [];
+    }
 
     /// <summary>Names a change of the draft's original, and the translations that the draft outdates.</summary>
     public async Task<List<ChecklistItem>> CheckTranslationsAsync(Draft draft)
@@ -120,6 +124,8 @@ internal sealed partial class SiteChecklist(
                         false
                     )
                 );
+            if (draft.ArticleId is null && original.Value?.IsRetracted() == true)
+                items.Add(new(text["translate.retracted"], null, false));
             // A translation that is out must stay open to corrections.
             if (change is not null)
                 items.Add(

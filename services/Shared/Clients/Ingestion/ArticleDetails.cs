@@ -38,6 +38,11 @@ public sealed record ArticleDetails(string Id, int Version, int Waiting, string?
 
     public QueuedArticle? ReadArticle() => Article.Deserialize<QueuedArticle>(JsonDefaults.Options);
 
+    /// <summary>Whether a note retracts it; false without content.</summary>
+    public bool IsRetracted() =>
+        Article?["notes"] is JsonArray notes
+        && notes.Any(note => note?["kind"]?.ToString() == nameof(ArticleNoteKind.Retraction));
+
     /// <summary>The path of its section; null without content.</summary>
     public string? ReadSectionPath() => ReadArticle() is { } article ? SectionLimit.ToPath(article.Section) : null;
 
