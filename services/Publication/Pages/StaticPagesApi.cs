@@ -1,5 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Clients.Ingestion;
+using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
@@ -22,7 +23,9 @@ internal static class StaticPagesApi
             )
             .WithSummary("List all static pages in the order of the footer");
         pages
-            .MapPost("", (HttpRequest request, StaticPageEditor editor) => SaveAsync(null, request, editor))
+            .MapPost("", (HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
+                SaveAsync(null, request, editor, time)
+            )
             .WithSummary("Add a static page")
             .Accepts<PageRequest>("application/json")
             .Produces<StaticPageReport>(201)
@@ -44,7 +47,9 @@ internal static class StaticPagesApi
             )
             .WithSummary("Read a static page")
             .Produces<StaticPageReport>();
-        one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor) => SaveAsync(id, request, editor))
+        one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
+                SaveAsync(id, request, editor, time)
+            )
             .AllowDiskReserve()
             .WithSummary("Change, rename, hide, publish or unpublish a static page")
             .WithMetadata(ApiParameter.IfMatch)
@@ -63,11 +68,21 @@ internal static class StaticPagesApi
             .Produces(204);
     }
 
-    private static Task<IResult> SaveAsync(string? id, HttpRequest request, StaticPageEditor editor) =>
-        ChangeAsync<PageRequest>(request, id is null, async (sent, version, sections) =>
+    private static Task<IResult> SaveAsync(
+        string? id,
+        HttpRequest request,
+        StaticPageEditor editor,
+        TimeProvider time
+    ) => ChangeAsync<PageRequest>(request, id is null, async (sent, version, sections) =>
         {
             var cancellation = request.HttpContext.RequestAborted;
-            if (ImpliedRestriction.Find(UnknownFields.ListNoted(request.HttpContext)) is not { } implied)
+            var unknown = UnknownFields.ListNoted(request.HttpContext);
+            var soon = time.GetUtcNow() + ArticleNormalizer.ClockTolerance;
+            if (sent.IsDraft != true && ReleaseTimeFields.FindLater(unknown, soon) is { } later)
+                return new Problem(
+                    $"{later}: a static page cannot be scheduled. Set isDraft to true, and publish it at that time."
+                ).At(later);
+            if (ImpliedRestriction.Find(unknown) is not { } implied)
                 return await editor.SaveAsync(id, sent, version, sections, cancellation);
             var change =
                 $"{implied.Field}: a static page cannot be restricted, so it is unpublished. "

@@ -34,6 +34,8 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
         ("RSS", Outcome.Held, story => story.SendDocumentAsync(story.Rss)),
         ("Atom", Outcome.Held, story => story.SendDocumentAsync(story.Atom)),
         ("JSON Feed", Outcome.Held, story => story.SendDocumentAsync(story.JsonFeed)),
+        ("a saved page", Outcome.Held, story => story.SendDocumentAsync(story.WebPage)),
+        ("a static page", Outcome.Rejected, story => story.SendAsync("POST /api/site/pages", story.StaticPage)),
         ("a dropped article", Outcome.Held, story => story.DropAsync("json", story.Article.ToJsonString())),
         ("dropped NITF", Outcome.Held, story => story.DropAsync("xml", story.Nitf)),
         ("a scheduled post of WordPress", Outcome.Held, story => story.ImportAsync("future")),
@@ -79,6 +81,7 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
         var document = new Sender(site, time);
         var post = new Sender(site, time);
         Assert.Equal(400, await document.SendDocumentAsync(document.Ninjs));
+        Assert.Equal(400, await document.SendDocumentAsync(document.WebPage));
         await post.ImportAsync("publish");
         var export = new TestExport("https://old.example");
         var page = export.Post(1, "Prices", type: "page", time: time.UtcDateTime, slug: export.Run);
@@ -109,6 +112,30 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
             }
         );
         await story.WaitForPageAsync(null);
+    }
+
+    [Fact]
+    public async Task A_page_with_a_past_date_or_a_year_of_another_calendar_is_accepted()
+    {
+        var buddhist = new Sender(site, site.Now.AddYears(543));
+        var past = new Sender(site, site.Now.AddDays(-1));
+
+        Assert.Equal(202, await buddhist.SendDocumentAsync(buddhist.WebPage));
+        Assert.Equal(201, await past.SendAsync("POST /api/site/pages", past.StaticPage));
+    }
+
+    [Fact]
+    public async Task A_duplicate_of_an_embargoed_story_says_so_before_it_is_published()
+    {
+        var story = new TestStory(site);
+        await story.PostAsync(new { embargo = site.Now.AddHours(6) });
+        await site.SettleAsync();
+        var draft = await story.SendAsync("POST /api/drafts", new { articleId = story.Id });
+        var copy = await story.SendAsync($"POST /api/drafts/{draft["id"]}/copy", new { });
+
+        var check = await story.SendAsync($"GET /api/drafts/{copy["id"]}/check");
+
+        Assert.Contains("does not come out before", check.Text);
     }
 
     [Fact]
@@ -220,6 +247,21 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
                 {"version": "https://jsonfeed.org/version/1.1", "title": "Wire", "items": [{"id": "{{story.Marker}}",
                 "title": "{{Headline}}", "content_html": "{{story.Body}}", "date_published": "{{Time}}"}]}
                 """;
+
+        public string WebPage =>
+            $"""
+                <!doctype html><html lang="en"><head><title>{Headline}</title>
+                <meta property="article:published_time" content="{Time}"></head>
+                <body><article><h1>{Headline}</h1>{story.Body}</article></body></html>
+                """;
+
+        public object StaticPage =>
+            new
+            {
+                title = Headline,
+                body = story.Body,
+                firstPublished = Time,
+            };
 
         private string Headline => "Budget " + story.Marker;
 

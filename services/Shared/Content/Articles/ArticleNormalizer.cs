@@ -31,6 +31,9 @@ public static class ArticleNormalizer
     private const int ListedForEachKept = 20;
     private const int MaxSectionText = MaxSections * MaxName * PlainText.MaxRawPerKeptCharacter;
 
+    /// <summary>The time by which a sender's clock may be fast.</summary>
+    public static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
+
     private static readonly DateTimeOffset Earliest = new(1600, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan Ahead = TimeSpan.FromHours(48);
 
@@ -157,7 +160,7 @@ public static class ArticleNormalizer
     }
 
     /// <summary>Whether a time is still to come. The sender's clock may be a little fast.</summary>
-    public static bool IsComing(DateTimeOffset? time, DateTimeOffset now) => time > now.AddMinutes(5);
+    public static bool IsComing(DateTimeOffset? time, DateTimeOffset now) => time > now + ClockTolerance;
 
     // Storage dates an article under embargo by its release. A coming date would outrank its corrections and its kill.
     private static ArticleDraft Schedule(ArticleDraft draft, DateTimeOffset now, List<string>? changes = null)

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Broadsheet.Formats.Articles;
 
 /// <summary>Reads <c>publishAt</c> and <c>embargoUntil</c>, the names that other systems have for an embargo.</summary>
-internal static class ReleaseTimeFields
+public static class ReleaseTimeFields
 {
     // As seconds since 1970 this would be after the year 5000, so a larger number counts milliseconds.
     private const long MaxSeconds = 100_000_000_000;
@@ -28,6 +28,15 @@ internal static class ReleaseTimeFields
         return ends.Count == 0 ? sent : sent with { DoubtEnds = ends };
     }
 
+    /// <summary>The name of a field that holds content back beyond a time; null if there is none.</summary>
+    public static string? FindLater(IEnumerable<KeyValuePair<string, JsonElement>> fields, DateTimeOffset time) =>
+        fields
+            .FirstOrDefault(field =>
+                Fold(field.Key) is "publishat" or "embargountil" or "embargo" or "firstpublished"
+                && ReadTime(field.Value) > time
+            )
+            .Key;
+
     /// <summary>The reason why an article with an unreadable field waits in review.</summary>
     public static string DescribeDoubt(KeyValuePair<string, JsonElement> field) =>
         $"The time in {field.Key} cannot be read.";
@@ -35,11 +44,13 @@ internal static class ReleaseTimeFields
     /// <summary>The fields among the unknown ones that have a value.</summary>
     public static IEnumerable<KeyValuePair<string, JsonElement>> List(ArticleRequest sent) =>
         (sent.Unknown ?? []).Where(field =>
-            field.Key.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() is "publishat" or "embargountil"
+            Fold(field.Key) is "publishat" or "embargountil"
             && field.Value.ToString().Trim().ToLowerInvariant() is not ("" or "false" or "0" or "now")
             // MySQL, .NET and PHP write the years 0, 1 and -1 for no date.
             && field.Value.ToString().TrimStart('-') is not ['0', '0', '0', _, '-', ..]
         );
+
+    private static string Fold(string name) => name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant();
 
     private static DateTimeOffset? ReadTime(JsonElement value)
     {

@@ -58,6 +58,9 @@ internal static partial class PublicationDateFinder
     )
     {
         var latest = (now ?? DateTimeOffset.MaxValue.AddDays(-3)).AddDays(2);
+        // Such a page is not out yet, which its reader must learn. Much later years belong to other calendars.
+        if (meta.IsPublishedReliable && (meta.Published - latest)?.TotalDays is > 0 and < 365)
+            return meta.Published;
         var path = Usable(ParsePathDate(address));
         var published = Usable(meta.Published, from: 1600);
         // A non-standard name may mean the date on which the page was created, so a visible date takes precedence. A
