@@ -1,5 +1,7 @@
+using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using Broadsheet.Tests.Unit.Pictures;
 using Microsoft.Playwright;
 using Xunit;
 
@@ -39,8 +41,16 @@ public sealed class CorrectionJourneyTests
         await page.GotoAsync("/newsroom/fronts/home");
         await Assertions.Expect(page.GetByText("Not shown since the article changed")).ToBeVisibleAsync();
         await CheckAsync("front-outdated");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Confirm headline" }).ClickAsync();
+        var confirm = page.GetByRole(AriaRole.Button, new() { Name = "Confirm headline" });
+        await Assertions.Expect(confirm).ToHaveAccessibleDescriptionAsync(new Regex("It is Quist"));
+        await confirm.ClickAsync();
         await Assertions.Expect(page.GetByText("Not shown since the article changed")).ToBeHiddenAsync();
+        // A lead picture gives a wide page another layout.
+        var pictures = new[]
+        {
+            new { mediaId = await front.UploadAsync(SamplePictures.Jpeg(1_200, 800)), alt = "Hall" },
+        };
+        Assert.Equal(200, (await ApiCall.SendAsync(site, $"PATCH /api/articles/{id}", new { pictures })).Status);
         foreach (var theme in new[] { "broadsheet", "journal", "channel" })
         {
             await ApiCall.SendAsync(site, "PATCH /api/site/settings", new { theme });
@@ -48,6 +58,8 @@ public sealed class CorrectionJourneyTests
             await page.GotoAsync("/articles/" + id);
             await Assertions.Expect(page.Locator(".retraction")).ToContainTextAsync(note.text);
             await CheckAsync("retracted-" + theme);
+            var notice = await page.Locator(".retraction").BoundingBoxAsync();
+            Assert.True(notice!.Y < (await page.Locator(".body > p").First.BoundingBoxAsync())!.Y, theme);
         }
 
         async Task CheckAsync(string name)
