@@ -122,6 +122,9 @@ public sealed class TablePasteTests(BrowserFixture browser) : IClassFixture<Brow
         await editor.MoveAfterAsync("Three.");
         await editor.PasteAsync(ReadClipboard("calc-hidden"), "");
         await Expect(toast).ToContainTextAsync("do not line up");
+        await editor.MoveAfterAsync("One.");
+        await editor.PasteAsync("<table><tr><td>Ward<td>Votes<tr style='display: none'><td>Quay<td>12</table>", "");
+        await Expect(toast).ToContainTextAsync("hidden in the source");
         await editor.Page.Locator(".text-page h1").ClickAsync();
         await editor.PasteAsync(Quay, "Ward\tVotes\nQuay\t12");
         await Expect(toast).ToContainTextAsync("pasted as text");
@@ -145,6 +148,26 @@ public sealed class TablePasteTests(BrowserFixture browser) : IClassFixture<Brow
             "1204: Votes Harker 1204 640 702 Count postponed; Northgate 1204 987 61%",
             await tables.First.EvaluateAsync<string[]>(ListPlaces)
         );
+    }
+
+    [Fact]
+    public async Task A_random_table_that_is_pasted_into_another_loses_no_cell()
+    {
+        var seeds = Enumerable.Range(300, 20).ToList();
+        var tables = seeds.Select(seed => $"<table><tr><td>a<td>b<tr><td>c<td>Seed {seed}.</table><p>Next</p>");
+        await using var editor = await TextEditorPage.OpenAsync(browser, string.Concat(tables), "Next");
+        foreach (var seed in seeds)
+        {
+            var source = new RandomTable(seed);
+            await editor.MoveAfterAsync($"Seed {seed}.");
+            var cells = editor.Page.Locator(".text-body :is(td, th)", new() { HasTextRegex = new("\\w") });
+            var before = await cells.CountAsync();
+            await editor.PasteAsync(source.Html, "");
+            // The first cell may take the place of the one with the cursor.
+            await Poll.UntilAsync($"the cells of seed {seed}", async () =>
+                await cells.CountAsync() >= before + source.ListPlaces().Count() - 1
+            );
+        }
     }
 
     [Fact]

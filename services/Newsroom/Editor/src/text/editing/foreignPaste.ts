@@ -8,7 +8,7 @@ import { schema } from '../model/schema';
 import { fitSpans } from '../model/tableSpans';
 import { moveCursor } from './blocks';
 import { hasInlinePictures, markFootnotes, uploadInlinePictures } from './foreignHtml';
-import { findLoneTable, fitTables, hasTable, markHeaderRows } from './foreignTables';
+import { endsInSpan, findLoneTable, fitTables, hasTable, markHeaderRows } from './foreignTables';
 import { awaitAt } from './pending';
 import { isMarkdownTable, splitParagraphs } from './plainText';
 
@@ -18,6 +18,11 @@ const cleanerPatienceMs = 4000;
 // Comments, hidden text and tracked deletions of word processors. Readers must not get them.
 const unpublished = `del, comment, .msoDel, .MsoCommentReference, [data-style*="mso-element:comment"],
   [data-style*="display:none"], [data-style*="mso-hide:all"]`;
+
+const hasHiddenCells = (root: HTMLElement) =>
+  [...root.querySelectorAll('tr, td, th')].some(
+    part => part.matches('[hidden], [data-style*="display:none"]') && part.textContent.trim(),
+  );
 
 function removeUnpublished(root: HTMLElement): void {
   for (const part of root.querySelectorAll(unpublished)) {
@@ -53,7 +58,13 @@ export function pasteTable(view: EditorView, host: PasteHost, html: string, text
       const { map, top, left, table, tableStart } = selectedRect(state);
       view.dispatch(moveCursor(state.tr, tableStart + map.positionAt(top, left, table)));
     }
-    if (fitTables(root).includes('text.table.uneven')) host.notify(host.t('text.table.uneven'));
+    const isUneven = fitTables(root).includes('text.table.uneven');
+    // ProseMirror fails to fill cells from such a table, so it follows the one that has the cursor.
+    if (endsInSpan(root)) {
+      pasteForeign(view, host, html, text);
+      return true;
+    }
+    if (isUneven) host.notify(host.t('text.table.uneven'));
     return false;
   }
   if (!isOwn) pasteForeign(view, host, html, text);
@@ -74,8 +85,11 @@ export function pasteForeign(view: EditorView, host: PasteHost, pasted: string |
   const cleaning = clean(host, pasted, text);
   void awaitAt(view, view.state.selection.from, host.t('text.pasting'), cleaning, ({ html, cleaned }, pos) => {
     const source = parseInert(html ?? '');
+    // The cleaner keeps these, because a web page may hide rows only until a reader asks for more.
+    const showsHiddenCells = cleaned !== null && hasHiddenCells(source);
     removeUnpublished(source);
     const notices = fitTables(source).map(key => host.t(key));
+    if (showsHiddenCells) notices.push(host.t('text.table.hidden'));
     const root = cleaned ? parseInert(cleaned.html) : source;
     if (!cleaned && html === null)
       for (const line of splitParagraphs(text)) root.appendChild(document.createElement('p')).append(line);

@@ -13,6 +13,12 @@ export function findLoneTable(root: HTMLElement): HTMLTableElement | null {
   return table && !other && table.textContent.trim() === root.textContent.trim() ? table : null;
 }
 
+/** Whether the last row of a lone table ends in a cell that reaches into it from above. */
+export function endsInSpan(root: HTMLElement): boolean {
+  const rows = [...(findLoneTable(root)?.rows ?? [])];
+  return rows.slice(0, -1).some((row, top) => top + ([...row.cells].at(-1)?.rowSpan ?? 1) >= rows.length);
+}
+
 /**
  * Gives the tables of a paste the form that the site will show, as the server's cleaner does. Returns the keys of the
  * UI texts that say what is lost or doubtful.
