@@ -50,6 +50,10 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
     public async Task A_correction_and_a_kill_reach_all_cached_variants()
     {
         var (paid, member, free) = (await PaidStory.PublishAsync(Site), await JoinAsync(), await SignInAsync());
+        // The gateway may have fetched the first version before Search could name its related articles.
+        await Site.SettleAsync();
+        await paid.Story.SendAsync("PATCH", new { dateline = "Oster" });
+        await Site.SettleAsync();
         var teaser = await free.Browser.GetPageAsync(paid.Path);
         const string Box = "(?s)<section class=\"paywall\".*?</section>";
         Assert.Equal(Regex.Replace(await Site.GetTextAsync(paid.Path), Box, ""), Regex.Replace(teaser, Box, ""));
