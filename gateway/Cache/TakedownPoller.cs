@@ -52,6 +52,7 @@ internal sealed class TakedownPoller(
         article switch
         {
             { Status: ArticleStatus.Withdrawn } => [.. ArticleTag.ListAll(article.Id), ArticleTag.Any],
+            { Version: > 1 } when article.IsRetracted() => [.. ArticleTag.ListAll(article.Id), ArticleTag.Any],
             { RestrictedTo: not null, Version: > 1 } => [ArticleTag.FromId(article.Id), ArticleTag.Any],
             _ => [],
         };

@@ -15,8 +15,8 @@ public sealed record PagesChanged
     public IReadOnlyList<string> Gone { get; init; } = [];
 
     /// <summary>
-    /// Tags of changed articles with a paywall; null if there are none. Their earlier pages may have more than the
-    /// teaser, so they are dropped like those under <see cref="Gone"/>.
+    /// Tags of changed articles with a paywall or a retraction; null if there are none. Their earlier pages may have
+    /// more than the teaser, or lack the mark, so they are dropped like those under <see cref="Gone"/>.
     /// </summary>
     public IReadOnlyList<string>? Restricted { get; init; }
 

@@ -28,19 +28,26 @@ internal static class Takedown
             };
         }
 
+        // Cached pages would go on making the claim without its mark.
+        var wasRetracted = before is { Announced: true } && before.Article.IsRetracted();
+        if (article.IsRetracted() && !wasRetracted && article.Version > 1)
+            return CreateDrop(stored, [.. ArticleTag.ListAll(article.Id), ArticleTag.Any]);
+
         if (article.RestrictedTo is null || article.Version == 1 || article.Version == stored.FirstPublicVersion)
             return null;
         if (before is { Announced: true } && HasSamePaywall(before.Article, article))
             return null;
 
-        string[] tags = [ArticleTag.FromId(article.Id), ArticleTag.Any];
-        return new()
+        return CreateDrop(stored, [ArticleTag.FromId(article.Id), ArticleTag.Any]);
+    }
+
+    private static PagesChanged CreateDrop(StoredArticle stored, string[] tags) =>
+        new()
         {
             Tags = tags,
             Restricted = tags,
             ChangedAt = stored.StoredAt,
         };
-    }
 
     private static bool HasSamePaywall(Article before, Article after) =>
         before.RestrictedTo?.SequenceEqual(after.RestrictedTo!) == true

@@ -101,6 +101,31 @@ public sealed class TakedownOutageTests(TakedownOutageTests.Site site) : IClassF
         Assert.Equal(451, (await ReadAsync(killedPath)).Status);
     }
 
+    [Theory]
+    [InlineData("rendering")]
+    [InlineData("rabbitmq rendering")]
+    public async Task No_cached_page_outlives_a_retraction_while_Rendering_is_down(string services)
+    {
+        var (story, path) = await PublishAsync("News");
+        string[] pages = [path, .. Lists];
+        foreach (var page in pages)
+            await site.ExpectAsync($"{page} in the cache", async () => await ReadAsync(page) is (200, "hit", _));
+
+        foreach (var service in services.Split())
+            await site[service].KillAsync();
+        try
+        {
+            await story.SendAsync("POST /notes", new { kind = "Retraction", text = "It was wrong." });
+            foreach (var page in pages)
+                await site.ExpectAsync($"503 at {page}", async () => (await ReadAsync(page)).Status == 503);
+        }
+        finally
+        {
+            await site.ResumeAsync(services.Split());
+        }
+        await story.WaitForPageAsync("It was wrong.");
+    }
+
     private static string GetSecret(TestStory story) => "secret" + story.Marker[1..9];
 
     private async Task<(TestStory Story, string Path)> PublishAsync(string section, TestStory? original = null)
