@@ -18,6 +18,7 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
     private static readonly (string Name, Outcome Outcome, Func<Sender, Task<int>> SendAsync)[] WaysIn =
     [
         ("POST", Outcome.Held, story => story.SendAsync("POST /api/articles", story.Article)),
+        ("POST with only updated", Outcome.Held, story => story.SendAsync("POST /api/articles", story.Update)),
         ("PUT", Outcome.Held, story => story.ChangeAsync("PUT", story.Article)),
         ("PATCH", Outcome.Rejected, story => story.ChangeAsync("PATCH", story.Article)),
         ("a plan", Outcome.Rejected, story => story.PlanAsync()),
@@ -254,6 +255,14 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
                 <meta property="article:published_time" content="{Time}"></head>
                 <body><article><h1>{Headline}</h1>{story.Body}</article></body></html>
                 """;
+
+        public object Update =>
+            new
+            {
+                headline = Headline,
+                body = story.Body,
+                updated = Time,
+            };
 
         public object StaticPage =>
             new

@@ -167,12 +167,14 @@ public static class ArticleNormalizer
     {
         if (draft.Embargo > now)
             return draft.FirstPublished > now ? draft with { FirstPublished = null } : draft;
-        // An entry of Atom may have no other date. A client of the API has a field for each.
-        var date = draft.IsVerbatim ? draft.FirstPublished : draft.FirstPublished ?? draft.Updated;
-        var isKill = draft is { Status: ArticleStatus.Withdrawn, IsVerbatim: false };
+        // Without another date, that of the last change is the date of publication.
+        var date = draft.FirstPublished ?? draft.Updated;
+        // Only a client of the API can schedule a withdrawal, by naming its time.
+        var isExplicit = draft is { IsVerbatim: true, FirstPublished: not null };
+        var isKill = draft.Status == ArticleStatus.Withdrawn && !isExplicit;
         if (isKill || !draft.IsScheduledByDate || !IsComing(KeepIfPlausible(date, now), now))
             return draft;
-        if (!draft.IsVerbatim)
+        if (!isExplicit)
             changes?.Add($"Embargoed until {date:u}, because that is its date of publication.");
         return draft with { FirstPublished = null, Embargo = date };
     }
