@@ -11,7 +11,7 @@ namespace Broadsheet.Rendering.Layout;
 /// </summary>
 internal static class BreakingView
 {
-    /// <summary>Number of the newest stories with urgency 1 among which the one that was marked last is sought.</summary>
+    /// <summary>Number of the newest stories with urgency 1 in which the last marking is sought.</summary>
     public const int Candidates = 50;
 
     private static readonly TimeSpan MaxAge = TimeSpan.FromHours(6);

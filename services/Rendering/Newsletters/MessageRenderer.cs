@@ -145,8 +145,12 @@ internal sealed class MessageRenderer(
             .Notes.TakeWhile(note => note != ordered)
             .Where(note => note.Time > since && note.Kind != ArticleNoteKind.Update)
             .Reverse()
-            .Select(note => $"{NotesView.GetName(note.Kind, strings)}: {note.Text}");
-        return string.Join('\n', lacking.Prepend(ordered.Text));
+            .Select(Label);
+        // The title names the ordered note's kind, except that a retraction outranks it.
+        var isNamed = !article.IsRetracted() || ordered.Kind == ArticleNoteKind.Retraction;
+        return string.Join('\n', lacking.Prepend(isNamed ? ordered.Text : Label(ordered)));
+
+        string Label(ArticleNote note) => $"{NotesView.GetName(note.Kind, strings)}: {note.Text}";
     }
 
     // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.

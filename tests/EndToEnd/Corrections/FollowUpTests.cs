@@ -21,6 +21,11 @@ public sealed class FollowUpTests(MailSite site) : MailTestBase(site), IClassFix
         Assert.Equal(["Winner", "Margin"], await SendAsync(story));
         await AddNoteAsync(story, "Ward");
         Assert.Equal(["Ward"], await SendAsync(story));
+
+        await AddNoteAsync(story, "Void", "Retraction");
+        await AddNoteAsync(story, "Recount", "Update");
+        await SendAsync(story);
+        Assert.Matches("(?s)Update: Recount.*Retraction: Void", Mails[^1].TextBody);
     }
 
     private async Task AddNoteAsync(TestStory story, string text, string kind = "Correction")

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Corrections;
 
-/// <summary>Retracts one story and corrects another's headline, then reads all that the site serves and sends.</summary>
+/// <summary>Retracts one story and corrects another's headline, then reads all that the site puts out.</summary>
 public sealed partial class RetractionTests(MailSite site) : MailTestBase(site), IClassFixture<MailSite>
 {
     private const string Claim = "Councillor Voss arrested";

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Corrections;
 
-/// <summary>Fetches all that a site serves. It starts from the program's routes, so it finds new ones by itself.</summary>
+/// <summary>Fetches all that a site serves. It starts from the routes, so it finds new ones by itself.</summary>
 internal sealed partial class SiteCrawler(OneProcessSite site)
 {
     private const int MaxUrls = 1_000;
