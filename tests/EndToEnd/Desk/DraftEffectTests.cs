@@ -78,7 +78,7 @@ public sealed class DraftEffectTests(OneProcessSite site)
         await EditAsync("headline", "Bins move to Fridays");
 
         Assert.Matches(
-            "Home page shows .*Bins move to Thursdays",
+            "Home page has its own headline .*Bins move to Thursdays",
             (await SendAsync(site, $"GET {path}/check"))["checklist"]
         );
     }
