@@ -307,6 +307,7 @@ public sealed class UnauthenticatedRequestTests : IAsyncLifetime
             var (method, inner) in new[]
             {
                 ("POST", Broadsheet.Contracts.PurgePoll.Path),
+                ("POST", Broadsheet.Contracts.WaitingWritesQuery.Path),
                 ("POST", Broadsheet.Site.Members.MembershipChange.Path),
                 ("GET", Broadsheet.Contracts.SiteRecordPage.Path),
                 ("GET", Broadsheet.Site.Design.SiteDesign.FilesPath + "aaaaaaaaaaaa"),
