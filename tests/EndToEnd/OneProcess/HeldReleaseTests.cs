@@ -111,8 +111,24 @@ public sealed class HeldReleaseTests(OneProcessSite site) : IClassFixture<OnePro
         await story.SendAsync("POST /plans", new { headline = "Early", time });
         time = time.AddHours(1);
 
-        var unrelated = await story.SendAsync("POST /plans", new { standfirst = "Other", time, replaces = "own" });
-        var mistyped = await story.SendAsync("POST /plans", new { headline = "Late", time, replaces = "mistyped" });
+        var unrelated = await story.SendAsync(
+            "POST /plans",
+            new
+            {
+                standfirst = "Other",
+                time,
+                replaces = "own",
+            }
+        );
+        var mistyped = await story.SendAsync(
+            "POST /plans",
+            new
+            {
+                headline = "Late",
+                time,
+                replaces = "mistyped",
+            }
+        );
 
         Assert.Null(unrelated["notice"]);
         Assert.Contains("stays planned", mistyped["notice"]);
