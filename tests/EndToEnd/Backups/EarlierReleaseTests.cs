@@ -36,6 +36,8 @@ public sealed class EarlierReleaseTests
         await using var copy = await StoreSite.StartAsync("sqlite");
         await copy.RunAsync(0, "restore", backup);
         await site.SendAsync("POST", $"/api/articles/{FerryId}/revive");
+        // Otherwise the backup may have only the accepted order, which the copy sends at its next sweep.
+        await site.Site.ExpectValueAsync("the revived original", () => site.Site.GetArticlePageAsync(FerryId));
         await site.SendAsync("DELETE", $"/api/keys/{(await FindKeyAsync(site))!["id"]}");
         await site.RunAsync(0, "backup", backup);
         Assert.Contains("2 generations", await site.RunAsync(0, "backup", "verify", backup));
