@@ -18,7 +18,6 @@ public sealed record FrontOverview(FrontReport Front, string Title, IReadOnlyLis
 
     public string Url => FrontLinks.GetUrl(Front.Id);
 
-    /// <summary>Path of a front's editor.</summary>
     public FrontRow? FindRow(string? articleId) =>
         articleId is null ? null : Rows.FirstOrDefault(row => row.ArticleId == articleId);
 }

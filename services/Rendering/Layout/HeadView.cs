@@ -157,9 +157,15 @@ internal static class HeadView
     private static SafeHtml StructuredData(SiteOptions site, Edition edition, WebPage page, string path) =>
         page.Subject switch
         {
-            PageSubject.ArticlePage { Article: var article, Posts: var posts } => SafeHtml.Format(
-                $"{JsonLdWriter.Script(JsonLdWriter.NewsArticle(site, article, posts, name => AuthorPath(article, name)))}{JsonLdWriter.Script(JsonLdWriter.Breadcrumbs(site, [.. Steps(article), (new Presentation(article, page.Strings).Headline, article.Path!)]))}"
-            ),
+            PageSubject.ArticlePage { Article: var article, Posts: var posts } => SafeHtml.Join([
+                JsonLdWriter.Script(JsonLdWriter.NewsArticle(site, article, posts, name => AuthorPath(article, name))),
+                JsonLdWriter.Script(
+                    JsonLdWriter.Breadcrumbs(
+                        site,
+                        [.. Steps(article), (new Presentation(article, page.Strings).Headline, article.Path!)]
+                    )
+                ),
+            ]),
             PageSubject.HomePage => JsonLdWriter.Script(
                 JsonLdWriter.WebSite(site, edition.Name, path, page.Strings.Language)
             ),
