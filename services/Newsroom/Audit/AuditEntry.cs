@@ -3,12 +3,14 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Audit;
 
-/// <summary>One act in the audit log.</summary>
-/// <param name="Id">Sorts by time.</param>
-/// <param name="Time">Time of the act.</param>
-/// <param name="ActorId">Id of the person or key.</param>
-/// <param name="ActorName">Its name at that time; empty once the person is erased.</param>
-/// <param name="Action">The kind of act, like <c>draft.published</c>. Its UI text has the prefix <c>audit.</c>.</param>
+/// <summary>One action in the audit log.</summary>
+/// <param name="Id">Ids sort by time. Send one as <c>before</c> to get the older entries.</param>
+/// <param name="Time">Time at which the action was taken.</param>
+/// <param name="ActorId">
+/// Id of the person, or <c>key:</c> and the id of an API key. The parameter <c>actor</c> filters by it.
+/// </param>
+/// <param name="ActorName">The name of the person or key at that time; empty once the person is erased.</param>
+/// <param name="Action">The kind of action, like <c>draft.published</c> or <c>person.disabled</c>.</param>
 /// <param name="Subject">Headline or name of the thing that was acted on.</param>
 /// <param name="Url">Path of that thing's page in the newsroom.</param>
 public sealed record AuditEntry(

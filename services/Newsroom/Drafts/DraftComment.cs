@@ -3,11 +3,14 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>A comment for colleagues. It is stored beside the article, so readers never get it.</summary>
-/// <param name="Id">Chosen by the sender, so that it can be sent again. The editor marks its passage with it.</param>
-/// <param name="Author">Name of its author.</param>
+/// <param name="Id">Chosen by the sender, so that sending it again adds nothing; at most 64 characters.</param>
+/// <param name="Author">Name of the person or key that wrote it.</param>
 /// <param name="Time">Time at which it was stored.</param>
-/// <param name="Text">Plain text.</param>
-/// <param name="Quote">The passage at that time; null for a comment on the whole draft, and for a reply.</param>
+/// <param name="Text">Plain text of at most 10,000 characters.</param>
+/// <param name="Quote">
+/// The passage that it is about, as it read then, truncated to 200 characters. Absent for a comment on the whole draft,
+/// and for a reply.
+/// </param>
 /// <param name="Parent">Id of the comment that it replies to.</param>
 /// <param name="IsResolved">Whether somebody has marked it as dealt with.</param>
 public sealed record DraftComment(

@@ -1,4 +1,6 @@
 namespace Broadsheet.Newsroom.Drafts;
 
-/// <summary>Some earlier texts of a draft, and the value of <c>before</c> for the next ones, or null.</summary>
+/// <summary>A page of a draft's earlier texts.</summary>
+/// <param name="Versions">Up to 50 versions, the newest first, without their content.</param>
+/// <param name="Next">The value of <c>before</c> for the next page; absent on the last.</param>
 public sealed record DraftVersionPage(IReadOnlyList<DraftVersionReport> Versions, int? Next);

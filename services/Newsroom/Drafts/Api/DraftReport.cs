@@ -3,6 +3,24 @@ using System.Text.Json.Nodes;
 namespace Broadsheet.Newsroom.Drafts.Api;
 
 /// <summary>A draft as the API shows it. Lists leave out content and comments.</summary>
+/// <param name="Id">Names the draft in <c>/api/drafts/{id}</c>. It is not the id of its article.</param>
+/// <param name="ArticleId">Names its article in <c>/api/articles/{id}</c>; absent until there is one.</param>
+/// <param name="State">Its step in the review. <c>Published</c> means that no edits are pending.</param>
+/// <param name="Version">
+/// Number of saves. Send it with a change or with publishing, to get 412 if somebody has saved since.
+/// </param>
+/// <param name="Headline">The headline of the draft's text, which may differ from the published one.</param>
+/// <param name="Section">
+/// The section that the draft's text names, like <c>News / Local</c>; absent if it has none.
+/// </param>
+/// <param name="OwnerId">Id of the person or key that the draft belongs to.</param>
+/// <param name="OwnerName">
+/// Display name of the owner. The parameter <c>owner</c> of the list matches a part of it.
+/// </param>
+/// <param name="AssigneeId">Id of the person who is asked to work on it; absent if it is not assigned.</param>
+/// <param name="AssigneeName">Display name of that person; absent if it is not assigned.</param>
+/// <param name="Changed">Time of its last change. Lists are sorted by it, the latest first.</param>
+/// <param name="ChangedBy">Name of the person or key that made the last change.</param>
 public sealed record DraftReport(
     string Id,
     string? ArticleId,
@@ -27,13 +45,19 @@ public sealed record DraftReport(
     /// <summary>True for one person's fix of a live article, beside its shared draft.</summary>
     public bool? IsQuickFix { get; init; }
 
-    /// <summary>The content, with the fields of <c>POST /api/articles</c>.</summary>
+    /// <summary>
+    /// The content fields of <c>POST /api/articles</c>, which are checked only when the draft is published. Absent in
+    /// lists.
+    /// </summary>
     public JsonObject? Article { get; init; }
 
+    /// <summary>Colleagues' comments, which readers never see. Absent in lists.</summary>
     public IReadOnlyList<DraftComment>? Comments { get; init; }
 
-    /// <summary>Path of the preview that opens without signing in; null if there is none.</summary>
+    /// <summary>Path of the preview that opens without signing in; absent if there is none.</summary>
     public string? ShareUrl { get; init; }
+
+    /// <summary>Time at which <see cref="ShareUrl"/> stops working; absent without a share link.</summary>
     public DateTimeOffset? ShareExpires { get; init; }
 
     internal static DraftReport Summarize(Draft draft) =>

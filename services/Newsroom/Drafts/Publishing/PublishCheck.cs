@@ -10,16 +10,16 @@ namespace Broadsheet.Newsroom.Drafts.Publishing;
 /// <param name="IsChanged">Whether it differs from its article.</param>
 public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Checklist, bool IsChanged)
 {
-    /// <summary>The stored article; null for a new one.</summary>
+    /// <summary>The stored article, as from <c>GET /api/articles/{id}</c>; absent for a new one.</summary>
     public ArticleDetails? Current { get; init; }
 
-    /// <summary>The stored static page; null for a new one, and for an article.</summary>
+    /// <summary>The stored static page; absent for a new one, and for an article.</summary>
     public StaticPageReport? Page { get; init; }
 
     /// <summary>The embargo or the scheduled change that publishing keeps unless it is told otherwise.</summary>
     public DateTimeOffset? Time { get; init; }
 
-    /// <summary>The section that publishing would create; null if the site has the draft's.</summary>
+    /// <summary>The section that publishing would create; absent if the site has the draft's.</summary>
     public string? NewSection { get; init; }
 
     /// <summary>Whether it can get a date in the past. A waiting article is dated when it comes out.</summary>
@@ -43,9 +43,9 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// </summary>
     public IReadOnlyList<string> Conflicts { get; init; } = [];
 
-    /// <summary>The changes that readers will get; null for a new article.</summary>
+    /// <summary>The changes that readers will get; absent for a new article.</summary>
     public VersionDifference? Difference { get; init; }
 
-    /// <summary>Content that the cleaner will remove or change, one sentence each.</summary>
+    /// <summary>Content that sanitising will remove or change, one sentence each.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 }

@@ -11,22 +11,31 @@ public sealed record PublishOrder
     /// <summary>The version of the draft that the sender has seen; the response is 412 if it has another.</summary>
     public int? Version { get; init; }
 
-    /// <summary>The time to publish at; without an offset in the publication's zone. Null for now.</summary>
+    /// <summary>
+    /// A later time to publish at; without an offset it is in the publication's zone. By default now.
+    /// </summary>
     public string? Time { get; init; }
 
     /// <summary>A time in the past that readers get as the date of publication; read like <see cref="Time"/>.</summary>
     public string? FirstPublished { get; init; }
 
-    /// <summary>Whether the footer links to a static page. Null keeps the page as it is; a new one is linked.</summary>
+    /// <summary>
+    /// Whether the footer links to a static page. If left out, a new page is linked and an existing one stays as it is.
+    /// </summary>
     public bool? IsInFooter { get; init; }
 
     /// <summary>Whether a scheduled article or change comes out now. Otherwise it keeps its time.</summary>
     public bool LiftsEmbargo { get; init; }
 
-    /// <summary>Whether to publish in spite of <see cref="PublishCheck.Conflicts"/>.</summary>
+    /// <summary>
+    /// Whether to publish in spite of the <c>conflicts</c> that the draft's check lists. Off by default.
+    /// </summary>
     public bool Overwrites { get; init; }
 
-    /// <summary>Id of a newsletter whose readers get the article by mail when it comes out.</summary>
+    /// <summary>
+    /// Id of a newsletter whose readers get the article by mail when it comes out. It needs a key without a section
+    /// limit.
+    /// </summary>
     public string? Newsletter { get; init; }
 
     /// <summary>A note for readers, as for <c>POST /api/articles/{id}/notes</c>.</summary>

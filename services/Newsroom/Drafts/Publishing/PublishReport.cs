@@ -1,7 +1,7 @@
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The outcome of publishing a draft. The article's receipts tell when readers see it.</summary>
-/// <param name="ArticleId">Id of the article; null for a static page.</param>
+/// <param name="ArticleId">Names the article in <c>/api/articles/{id}</c>; absent only for a static page.</param>
 /// <param name="Headline">Its headline, which others may have changed.</param>
 /// <param name="Outcome">
 /// <c>published</c>, <c>scheduled</c>, <c>unchanged</c>, <c>accepted</c> and not stored yet, or the state of an
@@ -17,9 +17,9 @@ public sealed record PublishReport(
     string? Notice
 )
 {
-    /// <summary>Id of the static page.</summary>
+    /// <summary>Names the static page in <c>/api/site/pages/{id}</c>; absent for an article.</summary>
     public string? PageId { get; init; }
 
-    /// <summary>Path of the static page on the site.</summary>
+    /// <summary>Path of the static page on the site; absent for an article.</summary>
     public string? Url { get; init; }
 }
