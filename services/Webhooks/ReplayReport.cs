@@ -1,4 +1,5 @@
 namespace Broadsheet.Webhooks;
 
-/// <summary>Number of messages that are sent again.</summary>
+/// <summary>The result of a request to send a webhook's messages again.</summary>
+/// <param name="Messages">Number of messages that are queued again.</param>
 internal sealed record ReplayReport(int Messages);

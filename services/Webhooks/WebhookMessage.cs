@@ -6,9 +6,16 @@ using Broadsheet.Site.Members;
 namespace Broadsheet.Webhooks;
 
 /// <summary>
-/// Body of a webhook's message: type, time, and where the article can be read. The article itself stays behind its
-/// address, so that a late message never brings an old text.
+/// The body of a webhook's message. An article's text is not in it, so that a late message never brings an old text.
 /// </summary>
+/// <param name="Type">
+/// The event, such as <c>article.published</c>, <c>post.updated</c> or <c>member.joined</c>. It decides the fields of
+/// <see cref="Data"/>.
+/// </param>
+/// <param name="Timestamp">
+/// Time at which the message was created, or of a member's change. It is the same in every attempt.
+/// </param>
+/// <param name="Data">The article, live blog post or member that the message is about.</param>
 internal sealed record WebhookMessage(string Type, DateTimeOffset Timestamp, object Data)
 {
     public const string Published = "article.published";

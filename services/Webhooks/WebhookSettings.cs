@@ -3,12 +3,18 @@ namespace Broadsheet.Webhooks;
 /// <summary>A request to add a webhook.</summary>
 internal sealed record WebhookSettings
 {
-    /// <summary>The http or https address that takes the messages.</summary>
+    /// <summary>
+    /// The http or https URL to which messages are posted. Private networks must be allowed in the site's
+    /// configuration.
+    /// </summary>
     public string? Address { get; init; }
 
-    /// <summary>Name for operators.</summary>
+    /// <summary>A name by which operators recognise it, truncated to 100 characters.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Types of messages; those of articles if left out.</summary>
+    /// <summary>
+    /// The types of messages to send, such as <c>article.published</c>, <c>post.updated</c> or <c>member.joined</c>. By
+    /// default all <c>article</c> types.
+    /// </summary>
     public IReadOnlyList<string>? Types { get; init; }
 }
