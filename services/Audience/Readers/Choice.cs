@@ -6,7 +6,7 @@ namespace Broadsheet.Audience.Readers;
 /// <param name="Newsletter">Id of the newsletter. A no can have <c>*</c> for all.</param>
 /// <param name="IsSubscribed">Whether it is a yes.</param>
 /// <param name="Origin">The way in which the site learnt of it.</param>
-/// <param name="Time">Time at which the reader made it; null if its origin does not say.</param>
+/// <param name="Time">Time at which the reader made it; absent if its origin does not say.</param>
 /// <param name="Recorded">Time at which the site learnt of it.</param>
 internal sealed record Choice(
     string Newsletter,

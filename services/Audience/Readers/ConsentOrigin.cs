@@ -11,12 +11,17 @@ internal enum ConsentOrigin
 
     /// <summary>The reader has used a link in a mail.</summary>
     Link,
+
+    /// <summary>An imported list of subscribers or members had the choice.</summary>
     Import,
+
+    /// <summary>The address was suppressed, or its suppression was lifted.</summary>
     Suppression,
 
     /// <summary>The reader has used the account page.</summary>
     Account,
 
+    /// <summary>Another system has reported the choice through the API.</summary>
     Api,
 
     /// <summary>The reader has complained, or has used the mail provider's own link.</summary>

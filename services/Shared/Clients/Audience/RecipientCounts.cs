@@ -2,7 +2,7 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Clients.Audience;
 
-/// <summary>The recipients of a sending, by what became of their messages.</summary>
+/// <summary>Numbers of a sending's recipients, by what became of their messages.</summary>
 /// <param name="Accepted">The relay or push service has taken them.</param>
 /// <param name="Waiting">They will be tried again.</param>
 /// <param name="Refused">They will never arrive.</param>

@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace Broadsheet.Clients.Audience;
 
-/// <summary>Further reasons for a sending's state. Release 0.4 could not read them as obstacles.</summary>
+/// <summary>Further reasons for a sending's state.</summary>
+/// <remarks>Release 0.4 could not read them as obstacles.</remarks>
 [JsonConverter(typeof(JsonStringEnumConverter<SendingNotice>))]
 public enum SendingNotice
 {
@@ -11,6 +12,8 @@ public enum SendingNotice
 
     /// <summary>Its article or change was taken off the schedule or the site.</summary>
     Unscheduled,
+
+    /// <summary>Its newsletter was removed from the site's settings.</summary>
     NewsletterDeleted,
 
     /// <summary>Its time has come, but Storage has not confirmed that its article or change is out.</summary>

@@ -11,6 +11,10 @@ public enum SendingState
 
     /// <summary>It waits for a person.</summary>
     Paused,
+
+    /// <summary>It has finished. Its counts say how many messages were accepted.</summary>
     Done,
+
+    /// <summary>It was stopped for good before it finished.</summary>
     Cancelled,
 }

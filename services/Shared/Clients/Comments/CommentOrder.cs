@@ -4,7 +4,7 @@ namespace Broadsheet.Clients.Comments;
 
 /// <summary>One decision about some comments.</summary>
 /// <param name="Ids">Ids of 1 to 100 comments.</param>
-/// <param name="Action">The decision.</param>
+/// <param name="Action">The decision to apply to each comment. <c>Reject</c> needs a <see cref="Reason"/>.</param>
 /// <param name="Reason">The reason for a rejection. Its author gets a mail, unless it is spam.</param>
 public sealed record CommentOrder(IReadOnlyList<string>? Ids, CommentAction? Action, CommentReason? Reason)
 {

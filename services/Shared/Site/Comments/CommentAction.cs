@@ -15,7 +15,7 @@ public enum CommentAction
     /// <summary>Shows a published comment above its thread too.</summary>
     Feature,
 
-    /// <summary>Ends that.</summary>
+    /// <summary>Stops showing it above its thread. It stays published.</summary>
     Unfeature,
 
     /// <summary>Deletes its words and its reports for good. A rejection still counts for its author.</summary>

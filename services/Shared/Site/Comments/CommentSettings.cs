@@ -21,16 +21,22 @@ public sealed record CommentSettings : IValidatableObject
     /// <summary>Paths of the sections that have comments, with their subsections; empty for all.</summary>
     public IReadOnlyList<string> Sections { get; init; } = [];
 
-    /// <summary>The access levels that may write: <c>members</c>, <c>paid</c>, or ids of tiers.</summary>
+    /// <summary>The access levels that may write: <c>members</c> (the default), <c>paid</c>, or ids of tiers.</summary>
     public IReadOnlyList<string> Writers { get; init; } = [AccessLevels.Members];
 
     /// <summary>Whether every comment waits for an editor.</summary>
     public bool PreModerate { get; init; }
 
-    /// <summary>Words and phrases that make a comment wait for an editor.</summary>
+    /// <summary>
+    /// Words and phrases that make a comment wait for an editor: up to <see cref="MaxEntries"/>, of at most
+    /// <see cref="MaxEntryLength"/> characters each.
+    /// </summary>
     public IReadOnlyList<string> HeldWords { get; init; } = [];
 
-    /// <summary>Days after its publication at which an article's thread closes; 0 for never.</summary>
+    /// <summary>
+    /// Days after its publication at which an article's thread closes: 1 to <see cref="MaxDays"/>, or 0 for never. By
+    /// default 14.
+    /// </summary>
     public int CloseAfterDays { get; init; } = 14;
 
     /// <summary>Whether the site has the contact form, and articles the link “Report an error”.</summary>

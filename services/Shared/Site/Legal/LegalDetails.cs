@@ -5,13 +5,19 @@ public sealed record LegalDetails
 {
     public const int MaxLength = 500;
 
+    /// <summary>The page that names the publisher: the id of a static page, a path or an HTTPS URL.</summary>
     public string? Imprint { get; init; }
 
+    /// <summary>The privacy policy: the id of a static page, a path or an HTTPS URL.</summary>
     public string? Privacy { get; init; }
 
+    /// <summary>The terms of service: the id of a static page, a path or an HTTPS URL.</summary>
     public string? Terms { get; init; }
 
-    /// <summary>The publisher's postal address as plain text. Line breaks are kept.</summary>
+    /// <summary>
+    /// The publisher's postal address as plain text of at most <see cref="MaxLength"/> characters. Line breaks are
+    /// kept.
+    /// </summary>
     public string? PostalAddress { get; init; }
 
     public static bool IsPageId(string target) => !target.Contains('/') && !target.Contains(':');

@@ -4,7 +4,8 @@ using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Site.Legal;
 
-/// <summary>The legal pages as an administrator has chosen them. <see cref="LegalPages"/> has their URLs.</summary>
+/// <summary>The legal pages as an administrator has chosen them.</summary>
+/// <remarks><see cref="LegalPages"/> has their URLs.</remarks>
 public sealed record LegalSettings : IValidatableObject
 {
     public static ModuleSettings<LegalSettings> Record { get; } = new("legal");

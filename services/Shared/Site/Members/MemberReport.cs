@@ -4,11 +4,11 @@ namespace Broadsheet.Site.Members;
 
 /// <summary>A reader's account.</summary>
 /// <param name="Id">A random id, which stays when the address changes.</param>
-/// <param name="Email">The address.</param>
+/// <param name="Email">The e-mail address with which the member signs in.</param>
 /// <param name="Joined">Time at which the account was created.</param>
 /// <param name="Grants">The grants that have not ended.</param>
 /// <param name="Subscriptions">The subscriptions at Stripe that have not ended.</param>
-/// <param name="StripeCustomer">Id of the customer at Stripe; null if there is none.</param>
+/// <param name="StripeCustomer">Id of the customer at Stripe; absent if there is none.</param>
 public sealed record MemberReport(
     string Id,
     string Email,

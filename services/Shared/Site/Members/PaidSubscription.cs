@@ -4,12 +4,12 @@ namespace Broadsheet.Site.Members;
 
 /// <summary>A subscription as Stripe last reported it.</summary>
 /// <param name="Id">Its id at Stripe.</param>
-/// <param name="Tier">Id of its tier; null for a recurring donation.</param>
+/// <param name="Tier">Id of its tier; absent for a recurring donation.</param>
 /// <param name="Status">Stripe's word, such as <c>active</c> or <c>unpaid</c>. Stripe may add others.</param>
 /// <param name="Price">The price of one period, before discounts.</param>
 /// <param name="PeriodsPerYear">12 for a monthly price, 1 for a yearly one.</param>
 /// <param name="PeriodEnd">The end of the current period.</param>
-/// <param name="CancelAt">Time at which a cancellation takes effect; null if it renews.</param>
+/// <param name="CancelAt">Time at which a cancellation takes effect; absent if it renews.</param>
 public sealed record PaidSubscription(
     string Id,
     string? Tier,
@@ -23,13 +23,13 @@ public sealed record PaidSubscription(
     // News of a renewal may be late, and nobody who has paid should be locked out meanwhile.
     private static readonly TimeSpan Grace = TimeSpan.FromDays(7);
 
-    /// <summary>Id of its customer at Stripe; null if release 0.4 read it last.</summary>
+    /// <summary>Id of its customer at Stripe; absent if release 0.4 read it last.</summary>
     public string? Customer { get; init; }
 
     /// <summary>Whether tax comes on top of its price, and of any plan that it changes to.</summary>
     public bool IsTaxAdded { get; init; }
 
-    /// <summary>Time at which access ends unless an invoice is paid; null if all are.</summary>
+    /// <summary>Time at which access ends unless an invoice is paid; absent if all are.</summary>
     public DateTimeOffset? PayBy { get; init; }
 
     /// <summary>Whether Stripe has given up on its last invoice. The status may still be <c>active</c>.</summary>

@@ -6,6 +6,7 @@ namespace Broadsheet.Site.Members;
 [JsonConverter(typeof(JsonStringEnumConverter<TaxMode>))]
 public enum TaxMode
 {
+    /// <summary>Stripe calculates no tax.</summary>
     None,
 
     /// <summary>The prices include it.</summary>

@@ -3,7 +3,10 @@ using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Site.Members;
 
-/// <summary>A kind of membership, to which articles can be restricted.</summary>
+/// <summary>
+/// A kind of membership, to which articles can be restricted. It can have <see cref="MaxBenefits"/> benefits of
+/// <see cref="MaxBenefitLength"/> characters each, and a trial of up to <see cref="MaxTrialDays"/> days.
+/// </summary>
 public sealed class TierOptions
 {
     private const int MaxBenefits = 20;

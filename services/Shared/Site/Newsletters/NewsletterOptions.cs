@@ -3,7 +3,11 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Site.Newsletters;
 
-/// <summary>A mailing list to which readers can subscribe.</summary>
+/// <summary>
+/// A mailing list to which readers can subscribe. Its id can have <see cref="MaxId"/> characters, its name
+/// <see cref="MaxName"/> and its description <see cref="MaxDescription"/>. By default a digest goes out at 7 o'clock,
+/// and a weekly one on Friday.
+/// </summary>
 public sealed class NewsletterOptions
 {
     internal const int MaxId = 40;

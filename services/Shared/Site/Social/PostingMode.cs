@@ -6,7 +6,12 @@ namespace Broadsheet.Site.Social;
 [JsonConverter(typeof(JsonStringEnumConverter<PostingMode>))]
 public enum PostingMode
 {
+    /// <summary>Only the articles that an editor chooses.</summary>
     Chosen,
+
+    /// <summary>Breaking news, which has <c>urgency</c> 1.</summary>
     Breaking,
+
+    /// <summary>Every new article in the account's edition and sections.</summary>
     All,
 }

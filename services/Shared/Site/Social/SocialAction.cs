@@ -6,10 +6,13 @@ namespace Broadsheet.Site.Social;
 [JsonConverter(typeof(JsonStringEnumConverter<SocialAction>))]
 public enum SocialAction
 {
+    /// <summary>Posts the article now. It must be public.</summary>
     Send,
 
     /// <summary>Deletes an outdated post and posts anew.</summary>
     Replace,
+
+    /// <summary>Deletes the post from the network, or cancels one that has not been sent.</summary>
     Delete,
 
     /// <summary>Names the post that an unknown outcome has made.</summary>

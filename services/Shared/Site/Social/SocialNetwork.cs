@@ -6,7 +6,12 @@ namespace Broadsheet.Site.Social;
 [JsonConverter(typeof(JsonStringEnumConverter<SocialNetwork>))]
 public enum SocialNetwork
 {
+    /// <summary>A Telegram channel, to which a bot posts.</summary>
     Telegram,
+
+    /// <summary>An account on a Mastodon server, with an access token.</summary>
     Mastodon,
+
+    /// <summary>A Bluesky account, with an app password.</summary>
     Bluesky,
 }
