@@ -4,25 +4,31 @@ using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Publication.Fronts;
 
-/// <summary>A <see cref="FrontBlock"/> as it is sent.</summary>
+/// <summary>A block below the top stories of a front, as a client sends it. Unknown fields are rejected.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record FrontBlockRequest
 {
-    /// <inheritdoc cref="FrontBlock.Source"/>
+    /// <summary>
+    /// The content of the block; required. Any case is accepted, and responses capitalise it. <c>Previous</c> and
+    /// <c>Next</c> are for themes only.
+    /// </summary>
     public BlockSource? Source { get; init; }
 
-    /// <inheritdoc cref="FrontBlock.Name"/>
+    /// <summary>
+    /// The section's path within the edition, the topic, the author, the channel's id, or the kind: <c>opinion</c>,
+    /// <c>analysis</c>, <c>live</c>, <c>video</c> or <c>audio</c>. Other sources take none.
+    /// </summary>
     public string? Name { get; init; }
 
-    /// <inheritdoc cref="FrontBlock.Title"/>
+    /// <summary>The heading as plain text of at most 300 characters; by default the name of its source.</summary>
     public string? Title { get; init; }
 
-    /// <inheritdoc cref="FrontBlock.Count"/>
+    /// <summary>The most stories to show, from 1 to 12. By default 4, or all chosen stories.</summary>
     public int? Count { get; init; }
 
-    /// <inheritdoc cref="FrontBlock.Layout"/>
+    /// <summary>A key of the front's <c>layouts</c>, which come from the theme; by default the first.</summary>
     public string? Layout { get; init; }
 
-    /// <inheritdoc cref="FrontBlock.ArticleIds"/>
+    /// <summary>Up to 12 stories in their order, only for the source <c>Chosen</c>.</summary>
     public IReadOnlyList<string?>? ArticleIds { get; init; }
 }

@@ -6,9 +6,12 @@ namespace Broadsheet.Publication.Fronts;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record FrontDraftRequest
 {
-    /// <summary>The slots, the lead first. An empty list makes the top stories automatic.</summary>
+    /// <summary>
+    /// Up to 40 slots, the lead first. The slot <c>{}</c> is automatic, and an empty list makes all top stories
+    /// automatic.
+    /// </summary>
     public IReadOnlyList<FrontSlotRequest?>? Slots { get; init; }
 
-    /// <summary>The blocks below the slots, in their order.</summary>
+    /// <summary>Up to 24 blocks below the slots, in their order.</summary>
     public IReadOnlyList<FrontBlockRequest?>? Blocks { get; init; }
 }

@@ -14,19 +14,19 @@ internal sealed record MediaPatch
 
     private HashSet<string> given = [];
 
-    /// <summary>The caption that editors get when they choose the file.</summary>
+    /// <summary>The caption that editors get when they choose the file; at most 2,000 characters.</summary>
     public string? Caption { get; init; }
 
-    /// <summary>Photographer or agency.</summary>
+    /// <summary>Photographer or agency; at most 300 characters.</summary>
     public string? Credit { get; init; }
 
-    /// <summary>Alternative text; empty if the picture is decorative.</summary>
+    /// <summary>Alternative text of at most 2,000 characters; empty if the picture is decorative.</summary>
     public string? Alt { get; init; }
 
-    /// <summary>Further words by which it is found.</summary>
+    /// <summary>Further words by which the library's search finds it; at most 2,000 characters.</summary>
     public string? Keywords { get; init; }
 
-    /// <summary>The copyright notice and the terms of use.</summary>
+    /// <summary>The copyright notice and the terms of use; at most 2,000 characters.</summary>
     public string? Rights { get; init; }
 
     /// <summary>Time from which the picture is off the site (RFC 3339).</summary>

@@ -9,14 +9,19 @@ internal sealed partial record RedirectRequest
 {
     private static readonly Uri Root = new("http://site.invalid/");
 
-    /// <summary>The old URL: a path with an optional query. The host of a whole URL is ignored.</summary>
+    /// <summary>
+    /// The old URL: a path with an optional query, of at most 2,000 characters. The host of a whole URL is ignored.
+    /// With <c>*</c>, <c>(.*)</c> or a leading <c>^</c> it is a pattern.
+    /// </summary>
     /// <remarks>It may have wildcards (<c>*</c>), or be a regular expression that begins with <c>^</c>.</remarks>
     public string? From { get; init; }
 
     /// <summary>A path on this site, or an http(s) URL. <c>$1</c> stands for the first wildcard or group.</summary>
     public string? To { get; init; }
 
-    /// <summary>301 (permanent) or 302 (temporary); 301 if left out. 308 and 307 count as these.</summary>
+    /// <summary>
+    /// 301 (permanent, the default) or 302 (temporary). 308 is stored as 301, and 303 and 307 as 302.
+    /// </summary>
     public int? Status { get; init; }
 
     /// <summary>The reason why a row of a file must not be stored, whatever its URLs are.</summary>

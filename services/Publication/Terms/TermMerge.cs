@@ -1,8 +1,8 @@
 namespace Broadsheet.Publication.Terms;
 
-/// <summary>An order to merge a term into another.</summary>
+/// <summary>A request to merge a section, topic or author into another.</summary>
 internal sealed record TermMerge
 {
-    /// <summary>Id or name of the term that stays.</summary>
+    /// <summary>Id or name of the section, topic or author that stays.</summary>
     public string? Into { get; init; }
 }

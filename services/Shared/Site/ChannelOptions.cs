@@ -2,7 +2,10 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Site;
 
-/// <summary>A live channel: the HLS stream of the broadcaster's own streaming server.</summary>
+/// <summary>
+/// A live channel: the HLS stream of the broadcaster's own streaming server. It has 1 to <see cref="MaxStreams"/>
+/// streams, and each text is one line of at most <see cref="MaxText"/> characters.
+/// </summary>
 public sealed class ChannelOptions
 {
     /// <summary>Begins the paths of channels' pages within an edition. No slug has an underscore.</summary>

@@ -3,7 +3,10 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Site;
 
-/// <summary>The sender and logo of mail. An empty field takes the edition's value, and then the site's.</summary>
+/// <summary>
+/// The sender and logo of mail. Each field is one line of at most <see cref="MaxLength"/> characters. An empty field
+/// takes the edition's value, and then the site's.
+/// </summary>
 public sealed record MailIdentity
 {
     private const int MaxLength = 254;

@@ -12,6 +12,6 @@ public sealed record SettingsPreview(
     IReadOnlyList<string> Frames
 )
 {
-    /// <summary>Doubts about the change, one sentence each; null if there are none.</summary>
+    /// <summary>Doubts about the change, one sentence each; absent if there are none.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 }

@@ -11,10 +11,10 @@ public sealed record SettingsVersion(int Version, SiteSettings Settings)
     /// </summary>
     public IReadOnlyDictionary<string, string> Fixed { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>Time of the change; null for version 1.</summary>
+    /// <summary>Time of the change; absent for version 1.</summary>
     public DateTimeOffset? ChangedAt { get; init; }
 
-    /// <summary>The person or key that made it; null for version 1.</summary>
+    /// <summary>The person or key that made it; absent for version 1.</summary>
     public string? ChangedBy { get; init; }
 
     /// <summary>The earlier version that this one restored.</summary>
@@ -23,6 +23,6 @@ public sealed record SettingsVersion(int Version, SiteSettings Settings)
     /// <summary>Differences from the version before.</summary>
     public IReadOnlyList<SettingChange> Changes { get; init; } = [];
 
-    /// <summary>Doubts about the change, one sentence each; null if there are none.</summary>
+    /// <summary>Doubts about the change, one sentence each; absent if there are none.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 }

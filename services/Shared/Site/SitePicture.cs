@@ -1,8 +1,10 @@
 namespace Broadsheet.Site;
 
 /// <summary>An uploaded logo or icon, as it is served.</summary>
-/// <param name="Id">A hash of the content.</param>
-/// <param name="MediaType">SVG, PNG or WebP.</param>
+/// <param name="Id">
+/// A hash of the content. Set it as <c>logo</c>, <c>darkLogo</c> or <c>icon</c> in the settings within a week.
+/// </param>
+/// <param name="MediaType"><c>image/svg+xml</c>, <c>image/png</c> or <c>image/webp</c>.</param>
 /// <param name="Width">Width in pixels.</param>
 /// <param name="Height">Height in pixels.</param>
 /// <param name="Content">The file; Base64 in JSON.</param>

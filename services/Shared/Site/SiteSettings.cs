@@ -5,27 +5,34 @@ using Broadsheet.Site.Newsletters;
 namespace Broadsheet.Site;
 
 /// <summary>
-/// The settings that editors change while the site runs. Each has the name of its property in <see
-/// cref="SiteOptions"/>. Null means not set, so the configured value applies. An empty text or list means none.
+/// The settings that can be changed while the site runs. Null or absent means not set, so the configured value applies.
+/// An empty text or list means none.
 /// </summary>
+/// <remarks>Each has the name of its property in <see cref="SiteOptions"/>.</remarks>
 public sealed record SiteSettings
 {
-    /// <summary>Name of the publication.</summary>
+    /// <summary>The publication's name, as readers see it; at most 120 characters.</summary>
     public string? Name { get; init; }
 
-    /// <summary>One sentence about the publication.</summary>
+    /// <summary>One sentence about the publication; at most 500 characters.</summary>
     public string? Description { get; init; }
 
     /// <summary>Language of the first edition, as a BCP 47 tag.</summary>
     public string? Language { get; init; }
 
-    /// <summary>Time zone, as an IANA name.</summary>
+    /// <summary>
+    /// The zone of displayed times and of times without an offset, as an IANA name like <c>Europe/London</c>. By
+    /// default <c>UTC</c>.
+    /// </summary>
     public string? TimeZone { get; init; }
 
     /// <summary>Id of an uploaded picture, or the name of the file that the configuration names.</summary>
     public string? Logo { get; init; }
 
-    /// <summary>The same for the icon.</summary>
+    /// <summary>
+    /// The icon for browsers, phones and feeds: the id of an uploaded picture, or the name of the file that the
+    /// configuration names.
+    /// </summary>
     public string? Icon { get; init; }
 
     /// <summary>Id of an uploaded picture that replaces the logo on dark backgrounds.</summary>
@@ -34,16 +41,23 @@ public sealed record SiteSettings
     /// <summary>Main colour of the pages.</summary>
     public ColourOptions? Colour { get; init; }
 
-    /// <summary>One of <see cref="Typefaces.All"/>.</summary>
+    /// <summary>
+    /// The preset of system fonts: <c>classic</c> (the default), <c>traditional</c>, <c>literary</c>, <c>modern</c> or
+    /// <c>humanist</c>.
+    /// </summary>
     public string? Typeface { get; init; }
 
-    /// <summary>The publication's own CSS.</summary>
+    /// <summary>
+    /// The publication's own CSS, of at most 50,000 characters. Other hosts and <c>data:</c> URLs are not loaded.
+    /// </summary>
     public string? Css { get; init; }
 
     /// <summary>Id of the active theme, as <c>GET /api/site/themes</c> lists it.</summary>
     public string? Theme { get; init; }
 
-    /// <summary>The values of themes' own settings, by the theme's name and the setting's key.</summary>
+    /// <summary>
+    /// The values of themes' own settings, by the theme's name and the setting's key. All values are strings.
+    /// </summary>
     public Dictionary<string, Dictionary<string, string>>? ThemeSettings { get; init; }
 
     /// <summary>Uploaded fonts for headings and text.</summary>
@@ -52,7 +66,7 @@ public sealed record SiteSettings
     /// <summary>The id of an uploaded logo, by the language of its edition.</summary>
     public Dictionary<string, string>? EditionLogos { get; init; }
 
-    /// <summary>Links in the navigation, after the sections.</summary>
+    /// <summary>Up to 30 links in the navigation, after the sections.</summary>
     public IReadOnlyList<LinkOptions>? Menu { get; init; }
 
     /// <summary>Whether articles without a section go to their edition's word for News.</summary>
@@ -61,49 +75,55 @@ public sealed record SiteSettings
     /// <summary>Editions in other languages.</summary>
     public IReadOnlyList<EditionOptions>? Editions { get; init; }
 
-    /// <summary>Live channels, each with <c>Id</c>, <c>Name</c> and <c>Streams</c>.</summary>
+    /// <summary>Live channels, each with at least <c>id</c>, <c>name</c> and <c>streams</c>.</summary>
     public IReadOnlyList<ChannelOptions>? Channels { get; init; }
 
-    /// <summary>Plain text in the footer.</summary>
+    /// <summary>Plain text in the footer of every page; at most 2,000 characters.</summary>
     public string? Footer { get; init; }
 
-    /// <summary>Copyright notice.</summary>
+    /// <summary>The copyright notice; at most 500 characters.</summary>
     public string? Rights { get; init; }
 
-    /// <summary>Links in the footer.</summary>
+    /// <summary>Up to 30 links in the footer.</summary>
     public IReadOnlyList<LinkOptions>? Links { get; init; }
 
     /// <summary>Links to the publication's profiles on other sites, such as social networks.</summary>
     public IReadOnlyList<LinkOptions>? Profiles { get; init; }
 
-    /// <summary>Whether crawlers may collect texts to train language models.</summary>
+    /// <summary>Whether crawlers may collect texts to train language models. On by default.</summary>
     public bool? AiTraining { get; init; }
 
     /// <summary>The publication's own interface text for readers, by language and key.</summary>
     public Dictionary<string, Dictionary<string, string>>? InterfaceText { get; init; }
 
-    /// <summary>The text of <c>/ads.txt</c>, which names the sellers of the site's advertising.</summary>
+    /// <summary>
+    /// The text of <c>/ads.txt</c>, which names the sellers of the site's advertising; at most 250,000 characters.
+    /// </summary>
     public string? AdsTxt { get; init; }
 
-    /// <summary>The <c>meta</c> tags by which other services verify the owner. They stand on home pages.</summary>
+    /// <summary>
+    /// The <c>meta</c> tags by which other services verify the owner, for the home pages; at most 10,000 characters.
+    /// </summary>
     public string? Verification { get; init; }
 
-    /// <summary>Small text files at the root of the site, each with <c>Name</c> and <c>Content</c>.</summary>
+    /// <summary>Up to 30 small text files at the root of the site, of at most 10,000 characters each.</summary>
     public IReadOnlyList<RootFileOptions>? Files { get; init; }
 
-    /// <summary>Further hosts whose frames readers can load in articles and pages.</summary>
+    /// <summary>Up to 30 further hosts whose frames readers can load in articles and pages.</summary>
     public IReadOnlyList<string>? EmbedHosts { get; init; }
 
     /// <summary>
-    /// The <c>script</c> elements of an analytics service. They are used only with a <c>NewsroomAddress</c>.
+    /// The <c>script</c> elements of an analytics service; at most 10,000 characters. They are used only if
+    /// <c>Site__NewsroomAddress</c> is set.
     /// </summary>
     public string? Analytics { get; init; }
 
-    /// <summary>Further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
+    /// <summary>Up to 30 further hosts that those scripts may call, such as <c>*.example.org</c>.</summary>
     public IReadOnlyList<string>? AnalyticsHosts { get; init; }
 
     /// <summary>
-    /// The newsletters to which readers can subscribe, each with <c>Id</c> and <c>Name</c>. They need Audience.
+    /// The newsletters to which readers can subscribe, each with at least <c>id</c> and <c>name</c>. They need
+    /// Audience.
     /// </summary>
     public IReadOnlyList<NewsletterOptions>? Newsletters { get; init; }
 
@@ -113,13 +133,13 @@ public sealed record SiteSettings
     /// <summary>Whether readers can sign in although the site has no tiers. It needs Audience.</summary>
     public bool? Accounts { get; init; }
 
-    /// <summary>The kinds of membership, each with <c>Id</c> and <c>Name</c>. They need Audience.</summary>
+    /// <summary>The kinds of membership, each with at least <c>id</c> and <c>name</c>. They need Audience.</summary>
     public IReadOnlyList<TierOptions>? Tiers { get; init; }
 
     /// <summary>The currency in which readers can donate, such as <c>EUR</c>. It needs Audience and Stripe.</summary>
     public string? DonationCurrency { get; init; }
 
-    /// <summary>Whether the checkout of a membership takes Stripe's promotion codes.</summary>
+    /// <summary>Whether the checkout of a membership takes Stripe's promotion codes. On by default.</summary>
     public bool? PromotionCodes { get; init; }
 
     /// <summary>Stripe's automatic tax on memberships: <c>None</c>, <c>Inclusive</c> or <c>Exclusive</c>.</summary>

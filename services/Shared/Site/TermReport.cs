@@ -6,7 +6,7 @@ public sealed record TermReport
     /// <summary>Its id in URLs of the API. A subsection's has its parents' in front: <c>news~local</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Its own name.</summary>
+    /// <summary>The name that readers see. A subsection's is without those of its parents.</summary>
     public required string Name { get; init; }
 
     /// <summary>Names of a section's parents, outermost first.</summary>
@@ -24,10 +24,10 @@ public sealed record TermReport
     /// <summary>Plain text for its page.</summary>
     public string? Description { get; init; }
 
-    /// <summary>Whether it is hidden.</summary>
+    /// <summary>Whether the navigation and the directories leave it out. A hidden topic is shown nowhere.</summary>
     public bool IsHidden { get; init; }
 
-    /// <summary>Place among its siblings, from 1. Null for a top-level section that the navigation lacks.</summary>
+    /// <summary>Place among its siblings, from 1. Absent for a top-level section that the navigation lacks.</summary>
     public int? Position { get; init; }
 
     /// <summary>Colour of a top-level section.</summary>
@@ -54,7 +54,7 @@ public sealed record TermReport
     /// <summary>Names that lead to it since a rename or a merge.</summary>
     public IReadOnlyList<string> FormerNames { get; init; } = [];
 
-    /// <summary>The number in its <c>ETag</c>; null in lists.</summary>
+    /// <summary>The number in its <c>ETag</c>; absent in lists.</summary>
     public int? Version { get; init; }
 
     /// <summary>The id of a key, see <see cref="Term.GetKey"/>. No key has a tilde.</summary>

@@ -6,8 +6,12 @@ namespace Broadsheet.Themes;
 [JsonConverter(typeof(JsonStringEnumConverter<ColourScheme>))]
 public enum ColourScheme
 {
-    /// <summary>Both; the reader's device chooses.</summary>
+    /// <summary>Both light and dark; the reader's device chooses.</summary>
     Auto,
+
+    /// <summary>Only light, whatever the reader's device prefers.</summary>
     Light,
+
+    /// <summary>Only dark, whatever the reader's device prefers.</summary>
     Dark,
 }

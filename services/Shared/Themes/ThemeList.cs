@@ -9,6 +9,10 @@ public sealed record ThemeList
 
     private static readonly string[] Templates = ["home", "list", "article", "page"];
 
+    /// <summary>
+    /// The stories in the list: <c>Section</c>, <c>Topic</c>, <c>Author</c>, <c>Kind</c>, <c>Latest</c>,
+    /// <c>MostRead</c>, <c>Previous</c> or <c>Next</c>.
+    /// </summary>
     public required BlockSource Source { get; init; }
 
     /// <summary>The section's path, the topic, the author or the kind. Without it, that of the page.</summary>
@@ -17,10 +21,16 @@ public sealed record ThemeList
     /// <summary>The key of the setting whose value is the name.</summary>
     public string? Setting { get; init; }
 
-    /// <summary>The most stories in it.</summary>
+    /// <summary>
+    /// The most stories in it, from 1 to <see cref="MaxCount"/>. By default 4, or 1 for <c>Previous</c> and
+    /// <c>Next</c>.
+    /// </summary>
     public int? Count { get; init; }
 
-    /// <summary>The templates whose pages get it.</summary>
+    /// <summary>
+    /// The templates whose pages get it: some of <c>home</c>, <c>list</c>, <c>article</c> and <c>page</c>. By default
+    /// all.
+    /// </summary>
     public IReadOnlyList<string> On { get; init; } = Templates;
 
     /// <summary>Whether it leaves out the top stories, the blocks, and the earlier lists that do the same.</summary>

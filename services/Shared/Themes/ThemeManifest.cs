@@ -25,18 +25,30 @@ public sealed record ThemeManifest
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     };
 
-    /// <summary>Versions with the same name share the values of their settings.</summary>
+    /// <summary>
+    /// The theme's name, of at most <see cref="MaxName"/> characters. Versions with the same name share the values of
+    /// their settings.
+    /// </summary>
     public string Name { get; init; } = "";
 
+    /// <summary>
+    /// The author's label for this version, such as <c>1.2</c>; at most <see cref="MaxName"/> characters.
+    /// </summary>
     public string Version { get; init; } = "";
 
+    /// <summary>
+    /// The version of the variables and partials that the theme is written for. It must be
+    /// <see cref="CurrentContract"/>.
+    /// </summary>
     public int Contract { get; init; }
 
+    /// <summary>The author's optional summary of the design.</summary>
     public string? Description { get; init; }
 
+    /// <summary>The person or organisation that made the theme; optional.</summary>
     public string? Author { get; init; }
 
-    /// <summary>The settings by their keys.</summary>
+    /// <summary>Up to <see cref="MaxSettings"/> settings that administrators can fill in, by their keys.</summary>
     public Dictionary<string, ThemeSetting> Settings { get; init; } = [];
 
     /// <summary>The theme's own interface text, by language and key.</summary>
@@ -51,8 +63,10 @@ public sealed record ThemeManifest
     /// <summary>The labels of its templates for editors, by <c>article</c> or <c>page</c> and key.</summary>
     public Dictionary<string, Dictionary<string, string>> Templates { get; init; } = [];
 
+    /// <summary>The part of the built-in stylesheet that its pages load; by default <c>All</c>.</summary>
     public ThemeStyles Styles { get; init; }
 
+    /// <summary>The colour schemes that the design supports; by default <c>Auto</c>.</summary>
     public ColourScheme ColourScheme { get; init; }
 
     public static Result<ThemeManifest> Parse(string json)

@@ -15,7 +15,11 @@ public sealed record ThemeSetting
     [JsonIgnore]
     public ThemeSettingType Type => Format ?? declared;
 
-    /// <summary>Its type. Those that release 0.5 could not read after a rollback are written as text.</summary>
+    /// <summary>
+    /// The kind of value. Responses give <c>Number</c>, <c>Url</c>, <c>Section</c>, <c>Topic</c> and <c>Author</c> as
+    /// <c>Text</c>, with the exact type in <see cref="Format"/>.
+    /// </summary>
+    /// <remarks>Release 0.5 could not read those types after a rollback.</remarks>
     [JsonPropertyName("type")]
     public required ThemeSettingType BasicType
     {
@@ -23,7 +27,9 @@ public sealed record ThemeSetting
         init => declared = value;
     }
 
-    /// <summary>The exact type of such a text.</summary>
+    /// <summary>
+    /// The exact type of a setting whose <c>type</c> is given as <c>Text</c>; absent for plain text and other types.
+    /// </summary>
     public ThemeSettingType? Format
     {
         get => declared > ThemeSettingType.Picture ? declared : field;

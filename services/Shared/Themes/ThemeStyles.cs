@@ -6,6 +6,7 @@ namespace Broadsheet.Themes;
 [JsonConverter(typeof(JsonStringEnumConverter<ThemeStyles>))]
 public enum ThemeStyles
 {
+    /// <summary>The whole built-in stylesheet.</summary>
     All,
 
     /// <summary>Only the rules for the HTML that the site writes itself, such as forms and players.</summary>

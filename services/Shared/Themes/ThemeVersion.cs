@@ -6,7 +6,7 @@ namespace Broadsheet.Themes;
 /// <param name="Files">The hash of each file, by path.</param>
 public sealed record ThemeVersion(string Id, ThemeManifest Manifest, IReadOnlyDictionary<string, string> Files)
 {
-    /// <summary>Time of the first upload; null for a theme that ships with the product.</summary>
+    /// <summary>Time of the first upload; absent for a theme that ships with the product.</summary>
     public DateTimeOffset? UploadedAt { get; init; }
 
     /// <summary>The checker's doubts, one sentence each.</summary>

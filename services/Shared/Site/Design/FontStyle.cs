@@ -6,9 +6,18 @@ namespace Broadsheet.Site.Design;
 [JsonConverter(typeof(JsonStringEnumConverter<FontStyle>))]
 public enum FontStyle
 {
+    /// <summary>Upright, in the normal weight.</summary>
     Regular,
+
+    /// <summary>Upright, in the bold weight.</summary>
     Bold,
+
+    /// <summary>Slanted, in the normal weight.</summary>
     Italic,
+
+    /// <summary>Slanted, in the bold weight.</summary>
     BoldItalic,
+
+    /// <summary>A variable font, which has all weights in one file.</summary>
     Variable,
 }

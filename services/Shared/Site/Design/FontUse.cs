@@ -6,6 +6,9 @@ namespace Broadsheet.Site.Design;
 [JsonConverter(typeof(JsonStringEnumConverter<FontUse>))]
 public enum FontUse
 {
+    /// <summary>Running text, such as the body of an article.</summary>
     Text,
+
+    /// <summary>Headlines and other headings.</summary>
     Headings,
 }

@@ -11,15 +11,16 @@ public sealed record FrontBlock : ExtensibleRecord
     /// <summary>The most characters in a title or a name.</summary>
     public const int MaxLength = 300;
 
+    /// <summary>The content of the block, such as a section's stories or the sign-up box.</summary>
     public required BlockSource Source { get; init; }
 
     /// <summary>A section's path within the edition, a topic, an author, a kind or the id of a channel.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Its heading as plain text; null for the name of its source.</summary>
+    /// <summary>Its heading as plain text. If absent, the name of its source is shown.</summary>
     public string? Title { get; init; }
 
-    /// <summary>The most stories that it shows.</summary>
+    /// <summary>The most stories that it shows, from 1 to <see cref="MaxCount"/>.</summary>
     public int Count { get; init; } = DefaultCount;
 
     /// <summary>One of the theme's layouts. Without it, or in a theme that lacks it, the first applies.</summary>

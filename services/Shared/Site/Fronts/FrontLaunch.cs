@@ -10,7 +10,7 @@ namespace Broadsheet.Site.Fronts;
 public sealed record FrontLaunch(int Number, DateTimeOffset At, string By, IReadOnlyList<FrontSlot> Slots)
     : ExtensibleRecord
 {
-    /// <summary>Time at which it was undone; null if it was not.</summary>
+    /// <summary>Time at which it was undone; absent if it was not.</summary>
     public DateTimeOffset? UndoneAt { get; init; }
 
     /// <summary>The blocks below the slots.</summary>

@@ -5,7 +5,7 @@ namespace Broadsheet.Site.Fronts;
 /// <param name="Places">Its first articles, with backfill.</param>
 public sealed record FrontPreview(string Name, IReadOnlyList<FrontPlace> Places)
 {
-    /// <summary>The whole page.</summary>
+    /// <summary>The whole page as an HTML document.</summary>
     public string? Html { get; init; }
 
     /// <summary>Hashes of the page's style elements, for a Content-Security-Policy.</summary>
