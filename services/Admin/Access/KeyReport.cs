@@ -1,16 +1,20 @@
 namespace Broadsheet.Admin.Access;
 
-/// <summary>A key as operators see it, without the key itself.</summary>
-/// <param name="Id">Its id; <c>settings</c> for the key from the settings.</param>
-/// <param name="Label">The operator's name for it.</param>
-/// <param name="Hint">Its first characters; null for the key from the settings and for keys of earlier
-/// releases.</param>
-/// <param name="MadeAt">Time of its creation; null for the key from the settings.</param>
-/// <param name="LastUsed">Time of its last use, to about a minute; null if there was none.</param>
-/// <param name="Scopes">Its rights, see <see cref="KeyScope"/>.</param>
-/// <param name="Sections">Paths of the sections to which it is limited; null for all.</param>
-/// <param name="Policy">Its review policy.</param>
-/// <param name="Profile">The agency whose conventions its articles follow; null for none.</param>
+/// <summary>An API key in the list of keys, without its secret.</summary>
+/// <param name="Id">Names the key in <c>/api/keys/{id}</c>; <c>settings</c> for the key from the settings.</param>
+/// <param name="Label">The person or program that uses the key, as entered at its creation.</param>
+/// <param name="Hint">
+/// Its first characters; absent for the key from the settings and for keys of earlier releases.
+/// </param>
+/// <param name="MadeAt">Time of its creation; absent for the key from the settings.</param>
+/// <param name="LastUsed">Time of its last use, to about a minute; absent if there was none.</param>
+/// <param name="Scopes">
+/// Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>, <c>members</c>, <c>subscribers</c> and
+/// <c>comments</c>.
+/// </param>
+/// <param name="Sections">Paths of the sections to which it is limited; absent for all.</param>
+/// <param name="Policy">Its review policy: <c>review-doubtful</c>, <c>review-all</c> or <c>explicit-only</c>.</param>
+/// <param name="Profile">The agency whose conventions its articles follow; absent for none.</param>
 internal sealed record KeyReport(
     string Id,
     string? Label,

@@ -1,14 +1,17 @@
 namespace Broadsheet.Admin.Access;
 
-/// <summary>A new key.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Key">The key itself, which is never shown again.</param>
-/// <param name="Label">The operator's name for it.</param>
+/// <summary>An API key that has just been created, with its secret.</summary>
+/// <param name="Id">Names the key in <c>/api/keys/{id}</c>. It is no secret.</param>
+/// <param name="Key">The secret to send as <c>Authorization: Bearer</c>. It is never shown again.</param>
+/// <param name="Label">The person or program that uses the key, as entered in the request.</param>
 /// <param name="MadeAt">Time of its creation.</param>
-/// <param name="Scopes">Its rights, see <see cref="KeyScope"/>.</param>
-/// <param name="Sections">Paths of the sections to which it is limited; null for all.</param>
-/// <param name="Policy">Its review policy.</param>
-/// <param name="Profile">The agency whose conventions its articles follow; null for none.</param>
+/// <param name="Scopes">
+/// Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>, <c>members</c>, <c>subscribers</c> and
+/// <c>comments</c>.
+/// </param>
+/// <param name="Sections">Paths of the sections to which it is limited; absent for all.</param>
+/// <param name="Policy">Its review policy: <c>review-doubtful</c>, <c>review-all</c> or <c>explicit-only</c>.</param>
+/// <param name="Profile">The agency whose conventions its articles follow; absent for none.</param>
 internal sealed record NewKey(
     string Id,
     string Key,

@@ -1,4 +1,5 @@
 namespace Broadsheet.Admin.FailedMessages;
 
-/// <summary>The number of messages that were sent again or dropped.</summary>
+/// <summary>The result of retrying or dropping failed messages.</summary>
+/// <param name="Messages">Number of messages that were sent again or dropped.</param>
 internal sealed record FailedCount(int Messages);

@@ -15,36 +15,46 @@ internal sealed record FailedMessage : ExtensibleRecord
     /// </summary>
     public required string GroupId { get; init; }
 
+    /// <summary>Name of the queue whose consumer gave up on the message.</summary>
     public required string Consumer { get; init; }
 
     /// <summary>
-    /// Name of the event's type; null if the message is not an event of the site and cannot be sent again.
+    /// Name of the event's type; absent if the message is not an event of the site and cannot be sent again.
     /// </summary>
     public string? Event { get; init; }
 
     /// <summary>
-    /// The acceptance that the message delivers; the outbox does not send it while it is listed here.
+    /// Identifies the accepted copy of an article that the message delivers. The site does not resend that copy while
+    /// the message is listed.
     /// </summary>
     public Guid? ReceiptId { get; init; }
 
+    /// <summary>Id of the article that the event is about; absent if it names none.</summary>
     public string? ArticleId { get; init; }
 
+    /// <summary>The article's headline in the event; absent if the event contains no article.</summary>
     public string? Headline { get; init; }
 
+    /// <summary>Full name of the .NET exception type, such as <c>System.TimeoutException</c>.</summary>
     public required string Exception { get; init; }
 
+    /// <summary>The error message of the latest failure.</summary>
     public required string Reason { get; init; }
 
     /// <summary>Whether an outage was the cause. Such a message is sent again without an operator.</summary>
     public bool Outage { get; init; }
 
+    /// <summary>Time of the failure that put it on this list.</summary>
     public required DateTimeOffset FirstFailed { get; init; }
 
+    /// <summary>
+    /// Time of its latest failure, which is later than <see cref="FirstFailed"/> if a retry has failed.
+    /// </summary>
     public required DateTimeOffset LastFailed { get; init; }
 
     /// <summary>Number of failures since it was listed.</summary>
     public int Times { get; init; } = 1;
 
-    /// <summary>The event and the stack trace. Null in lists, because it may be large.</summary>
+    /// <summary>The event and the stack trace. Absent in lists, because it may be large.</summary>
     public FailedMessageContent? Content { get; init; }
 }

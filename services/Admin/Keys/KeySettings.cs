@@ -3,18 +3,23 @@ using System.Text.Json.Serialization;
 
 namespace Broadsheet.Admin.Keys;
 
-/// <summary>A request to create an API key.</summary>
+/// <summary>A request to create an API key. A site can have 100 keys.</summary>
 internal sealed record KeySettings
 {
-    /// <summary>Name of the key: the person or program that uses it.</summary>
+    /// <summary>The person or program that uses the key; at most 100 characters.</summary>
     public string? Label { get; init; }
 
     /// <summary>
-    /// Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>, <c>members</c>. All if left out.
+    /// Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>, <c>members</c>, <c>subscribers</c>
+    /// and <c>comments</c>. By default all, or only the first three with <see cref="Sections"/> or the policy
+    /// <c>review-all</c>.
     /// </summary>
     public IReadOnlyList<string>? Scopes { get; init; }
 
-    /// <summary>Limits it to these sections and their subsections, like <c>News / Local</c>. All if left out.</summary>
+    /// <summary>
+    /// Limits it to these sections and their subsections, like <c>News / Local</c>; all if left out. A limited key
+    /// cannot have <c>operate</c>, <c>members</c> or <c>subscribers</c>.
+    /// </summary>
     public IReadOnlyList<string>? Sections { get; init; }
 
     /// <summary>Review policy: <c>review-doubtful</c> (default), <c>review-all</c> or <c>explicit-only</c>.</summary>

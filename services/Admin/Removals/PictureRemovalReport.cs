@@ -2,8 +2,8 @@ using Broadsheet.Clients.Ingestion;
 
 namespace Broadsheet.Admin.Removals;
 
-/// <summary>Progress of a picture's kill, like the <see cref="KillReport"/> of an article.</summary>
-/// <param name="Id">Id of the picture.</param>
+/// <summary>The progress of a picture's kill: each place that had the picture, and whether it is gone there.</summary>
+/// <param name="Id">The picture's id in the media library.</param>
 /// <param name="KilledAt">Time at which Storage confirmed the kill.</param>
 /// <param name="Targets">Storage, each gateway, and the CDN.</param>
 internal sealed record PictureRemovalReport(string Id, DateTimeOffset KilledAt, IReadOnlyList<RemovalTarget> Targets)

@@ -5,9 +5,10 @@ using Broadsheet.Text;
 namespace Broadsheet.Ingestion.Sources;
 
 /// <summary>A rule that gives items of a source a section.</summary>
-/// <param name="Match">A topic or section of the item, ignoring case, or the beginning of its address's path, with a
-/// slash.</param>
-/// <param name="Section">The section path.</param>
+/// <param name="Match">
+/// A topic or section of the item, ignoring case, or the beginning of the path in its URL, such as <c>/sport</c>.
+/// </param>
+/// <param name="Section">Names of the section that matching items get, outermost first.</param>
 internal sealed record SectionRule(string Match, IReadOnlyList<string> Section) : ExtensibleRecord
 {
     /// <summary>The section of the first rule that fits; null if none fits.</summary>

@@ -1,8 +1,8 @@
 namespace Broadsheet.Api;
 
-/// <summary>The body of an order that only needs a reason, such as reviving an article or killing a picture.</summary>
+/// <summary>The body of a request that only needs a reason, such as reviving an article or killing a picture.</summary>
 public sealed record ReasonRequest
 {
-    /// <summary>The reason, for the desk only.</summary>
+    /// <summary>The reason, which only editors see; truncated to 1,000 characters.</summary>
     public string? Reason { get; init; }
 }

@@ -1,10 +1,10 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Says whether a site is the real one or a copy.</summary>
-/// <param name="Role">Only the original sends anything.</param>
-/// <param name="Address">The configured address.</param>
-/// <param name="OriginalAddress">The address of the real site, or of the copy from which the data has returned.</param>
-/// <param name="FormerAddresses">The other addresses that the data has had.</param>
+/// <param name="Role">Whether this is the real site or a copy. Only the original sends anything.</param>
+/// <param name="Address">The public URL in the site's configuration.</param>
+/// <param name="OriginalAddress">The URL of the real site, or of the copy from which the data has returned.</param>
+/// <param name="FormerAddresses">The other URLs at which a site has run with this data.</param>
 public sealed record AddressReport(
     SiteRole Role,
     string Address,

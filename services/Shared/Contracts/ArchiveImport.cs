@@ -19,9 +19,12 @@ public sealed record ArchiveImport : ExtensibleRecord
 
     public const string Cancelled = "cancelled";
 
+    /// <summary>Names the import in <c>/api/imports/{id}</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>One of reading, ready (after a dry run), running, done, failed and cancelled.</summary>
+    /// <summary>
+    /// <c>reading</c>, <c>ready</c> (after a dry run), <c>running</c>, <c>done</c>, <c>failed</c> or <c>cancelled</c>.
+    /// </summary>
     public required string State { get; init; }
 
     /// <summary>Name of the file, if the sender gave one.</summary>
@@ -33,17 +36,19 @@ public sealed record ArchiveImport : ExtensibleRecord
     /// <summary>Whether it imports nothing but comments.</summary>
     public bool IsCommentsOnly { get; init; }
 
-    /// <summary>URL of the old site; null if neither the export nor the sender names it.</summary>
+    /// <summary>URL of the old site; absent if neither the export nor the sender names it.</summary>
     public string? SiteUrl { get; init; }
 
     /// <summary>The key or person that sent the export.</summary>
     public required string By { get; init; }
 
+    /// <summary>Time at which the export was sent.</summary>
     public required DateTimeOffset Created { get; init; }
 
     /// <summary>Time at which it began to change the site.</summary>
     public DateTimeOffset? Started { get; init; }
 
+    /// <summary>Time at which it was done, failed or was cancelled; absent until then.</summary>
     public DateTimeOffset? Ended { get; init; }
 
     /// <summary>Entries and media files that are finished in this state.</summary>
@@ -55,6 +60,7 @@ public sealed record ArchiveImport : ExtensibleRecord
     /// <summary>The reason why it failed or, while it runs, why it is waiting.</summary>
     public string? Error { get; init; }
 
+    /// <summary>Numbers of the posts, pages and files in the export, and of those imported so far.</summary>
     public ImportCounts Counts { get; init; } = new();
 
     /// <summary>Number of the report's lines, by their kind.</summary>

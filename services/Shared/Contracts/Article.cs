@@ -30,7 +30,9 @@ public sealed record Article : ExtensibleRecord
     /// <summary>The title that readers see.</summary>
     public required string Headline { get; init; }
 
-    /// <summary>The chosen words of its URL, which a new headline leaves alone; null for the headline's.</summary>
+    /// <summary>
+    /// The chosen words of its URL, which a new headline leaves alone. If absent, the URL follows the headline.
+    /// </summary>
     public string? Slug { get; init; }
 
     /// <summary>One or two sentences under the headline that summarise the article.</summary>
@@ -51,9 +53,10 @@ public sealed record Article : ExtensibleRecord
     public required string Body { get; init; }
 
     /// <summary>
-    /// Pictures, the lead picture first. Pictures in the body are listed here too if the site has copies of them. The
-    /// body keeps the original addresses. A restricted article may begin with an <see cref="EmptyLead"/>.
+    /// Pictures, the lead picture first. Pictures in the body are listed too if the site has copies of them; the body
+    /// keeps their original URLs. A restricted article may begin with an empty entry in place of a lead.
     /// </summary>
+    /// <remarks>See <see cref="EmptyLead"/>.</remarks>
     public IReadOnlyList<Picture> Pictures { get; init; } = [];
 
     /// <summary>Videos, the lead video first.</summary>
@@ -80,7 +83,7 @@ public sealed record Article : ExtensibleRecord
     public DateTimeOffset? Expires { get; init; }
 
     /// <summary>
-    /// Urgency from 1 (a flash) to 9, as in ninjs, NewsML-G2 and NITF; null if the source gives none.
+    /// Urgency from 1 (a flash) to 9, as in ninjs, NewsML-G2 and NITF; absent if the source gives none.
     /// </summary>
     public int? Urgency { get; init; }
 
@@ -90,67 +93,72 @@ public sealed record Article : ExtensibleRecord
     /// </summary>
     public DateTimeOffset? BreakingSince { get; init; }
 
-    /// <summary>The kind of text; null for a plain report.</summary>
+    /// <summary>The kind of text; absent for a plain report.</summary>
     public ArticleKind? Kind { get; init; }
 
     /// <summary>Time at which the coverage of a live blog ended. Afterwards it gets no more posts.</summary>
     public DateTimeOffset? LiveEnded { get; init; }
 
-    /// <summary>Its key points, each a sentence; null if the source gives none.</summary>
+    /// <summary>Its key points, each a sentence; absent if the source gives none.</summary>
     public IReadOnlyList<string>? KeyPoints { get; init; }
 
-    /// <summary>The title for search engines and link previews; null for the headline.</summary>
+    /// <summary>The title for search engines and link previews. If absent, they get the headline.</summary>
     public string? MetaTitle { get; init; }
 
-    /// <summary>The description for search engines and link previews; null for the standfirst.</summary>
+    /// <summary>The description for search engines and link previews. If absent, they get the standfirst.</summary>
     public string? MetaDescription { get; init; }
 
-    /// <summary>An uploaded picture for link previews, which the page does not show; null for the lead.</summary>
+    /// <summary>
+    /// An uploaded picture for link previews, which the page does not show. If absent, they get the lead picture.
+    /// </summary>
     public Picture? SharePicture { get; init; }
 
-    /// <summary>The absolute URL that search engines are to prefer; null for the article's own.</summary>
+    /// <summary>The absolute URL that search engines should prefer. If absent, that is the article's own.</summary>
     public string? CanonicalUrl { get; init; }
 
-    /// <summary>True if search engines are asked to leave it out; otherwise null.</summary>
+    /// <summary>True if search engines are asked to leave it out; otherwise absent.</summary>
     public bool? NoIndex { get; init; }
 
     /// <summary>
-    /// The <see cref="AccessLevels"/> that may read beyond the teaser; null if it is free. On its way to Storage, null
-    /// keeps a restriction and an empty list lifts it.
+    /// The readers who get more than the teaser: <c>members</c>, <c>paid</c> or ids of tiers. Absent if it is free.
     /// </summary>
+    /// <remarks>
+    /// See <see cref="AccessLevels"/>. On its way to Storage, null keeps a restriction and an empty list lifts it.
+    /// </remarks>
     public IReadOnlyList<string>? RestrictedTo { get; init; }
 
-    /// <summary>Set only where the other fields have just the teaser: see <see cref="Paywall"/>.</summary>
+    /// <summary>The full content for members. Present only where the other fields have just the teaser.</summary>
+    /// <remarks>See <see cref="Paywall"/>.</remarks>
     public RestrictedContent? Restricted { get; init; }
 
     /// <summary>Carries the unknown fields of <see cref="Restricted"/> while the article is whole.</summary>
     internal RestrictedContent? JoinedFrom { get; init; }
 
-    /// <summary>Name of the sponsor who paid for the article; null for editorial content.</summary>
+    /// <summary>Name of the sponsor who paid for the article; absent for editorial content.</summary>
     public string? SponsoredBy { get; init; }
 
     /// <summary>The key of one of the theme's templates. An unknown one gives the default.</summary>
     public string? Template { get; init; }
 
-    /// <summary>Time at which the desk wants it unpublished. Storage does so, and clears the time.</summary>
+    /// <summary>Time at which it will be unpublished. The field is cleared when that happens.</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
 
-    /// <summary>The article that this one translates; null for an original.</summary>
+    /// <summary>The article that this one translates; absent for an original.</summary>
     public OriginalLink? TranslationOf { get; init; }
 
-    /// <summary>The uploaded documents that the body links to; null if none. Storage lists them.</summary>
+    /// <summary>The uploaded documents that the body links to; absent if none. Storage lists them.</summary>
     public IReadOnlyList<LinkedDocument>? Documents { get; init; }
 
-    /// <summary>Its pinned place at the top of the home page, from 1; null if it is not pinned.</summary>
+    /// <summary>Its pinned place at the top of the home page, from 1; absent if it is not pinned.</summary>
     public int? Pin { get; init; }
 
-    /// <summary>End of the pin; null if an operator must end it.</summary>
+    /// <summary>End of the pin; absent if an operator must end it.</summary>
     public DateTimeOffset? PinnedUntil { get; init; }
 
     /// <summary>Notes for readers about changes, the oldest first.</summary>
     public IReadOnlyList<ArticleNote> Notes { get; init; } = [];
 
-    /// <summary>The public part of a kill; null unless an operator has killed the article.</summary>
+    /// <summary>The public part of a kill; absent unless an operator has killed the article.</summary>
     public KillNotice? Kill { get; init; }
 
     /// <summary>
@@ -158,49 +166,48 @@ public sealed record Article : ExtensibleRecord
     /// </summary>
     public string? Story { get; init; }
 
-    /// <summary>
-    /// The last version with the content that an import wrote; null without one. See <see cref="ArchiveVersion"/>.
-    /// </summary>
+    /// <summary>The last version with the content that an import wrote; absent if it was not imported.</summary>
+    /// <remarks>See <see cref="ArchiveVersion"/>.</remarks>
     public int? ImportedVersion { get; init; }
 
-    /// <summary>The source.</summary>
+    /// <summary>The publication, agency or feed that the article comes from.</summary>
     public required Source Source { get; init; }
 
     /// <summary>Other sources with the same text.</summary>
     public IReadOnlyList<Source> AlsoFrom { get; init; } = [];
 
     /// <summary>
-    /// Ids under which copies from other sources were accepted. Their permanent addresses lead to this article.
+    /// Ids under which copies from other sources were accepted. Their permanent URLs lead to this article.
     /// </summary>
     public IReadOnlyList<string> AlsoAs { get; init; } = [];
 
     /// <summary>
     /// URLs that it had in another system, the permalink first, as paths with an optional query:
-    /// <c>/2023/05/04/slug/</c>, <c>/?p=11</c>. They redirect to it. Null if there are none.
+    /// <c>/2023/05/04/slug/</c>, <c>/?p=11</c>. They redirect to it. Absent if there are none.
     /// </summary>
     public IReadOnlyList<string>? FormerUrls { get; init; }
 
-    /// <summary>
-    /// Hashed names that identify the item in all sources: its address without tracking parameters, and its guid if
-    /// that is unique in the world. Storage uses them to find copies from several sources; other services do not get
-    /// them.
-    /// </summary>
+    /// <summary>Hashes of its URL and its guid, by which the site recognises copies from several sources.</summary>
+    /// <remarks>
+    /// The URL is without tracking parameters, and the guid counts only if it is unique in the world. Storage uses
+    /// them; other services do not get them.
+    /// </remarks>
     public IReadOnlyList<string> Names { get; init; } = [];
 
     /// <summary>
-    /// Address of its page below the site, percent-encoded: <c>/news/politics/2026/05/03/slug-id</c>. Null before
-    /// Storage has stored the article.
+    /// Path of its page on the site, percent-encoded: <c>/news/politics/2026/05/03/slug-id</c>. Absent before the
+    /// article is stored.
     /// </summary>
     public string? Path { get; init; }
 
     /// <summary>
-    /// Segment of its edition in addresses: <c>fa</c>; empty for the first edition. Null if an earlier release sent the
-    /// article.
+    /// Its edition's segment in URLs, such as <c>fa</c>; empty for the first edition. Absent if an earlier release sent
+    /// the article.
     /// </summary>
     public string? Edition { get; init; }
 
     /// <summary>
-    /// Address of its section, decoded and without slashes around it: <c>news/politics</c>, <c>fa/news</c>. Null if an
+    /// Path of its section, decoded and without slashes around it: <c>news/politics</c>, <c>fa/news</c>. Absent if an
     /// earlier release sent the article.
     /// </summary>
     public string? SectionPath { get; init; }

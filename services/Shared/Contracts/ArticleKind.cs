@@ -12,6 +12,6 @@ public enum ArticleKind
     /// <summary>Explains and weighs what has happened.</summary>
     Analysis,
 
-    /// <summary>Follows an event as it happens, in posts (<see cref="LivePost"/>) or in new versions.</summary>
+    /// <summary>A live blog: follows an event as it happens, in posts or in new versions.</summary>
     Live,
 }

@@ -6,7 +6,7 @@ public sealed record ArticleNote : ExtensibleRecord
     /// <summary>The kind of change.</summary>
     public ArticleNoteKind Kind { get; init; }
 
-    /// <summary>Time of the note.</summary>
+    /// <summary>The time that readers see with the note.</summary>
     public required DateTimeOffset Time { get; init; }
 
     /// <summary>The change, in sentences for readers; plain text.</summary>
@@ -18,7 +18,7 @@ public sealed record ArticleNote : ExtensibleRecord
     /// <summary>The first version of the article that has the note.</summary>
     public int Version { get; init; }
 
-    /// <summary>Whether the desk lets readers see the words that changed; null means no.</summary>
+    /// <summary>Whether readers can see the words that changed; absent means no.</summary>
     public bool? ShowChanges { get; init; }
 
     /// <summary>

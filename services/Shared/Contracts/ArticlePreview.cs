@@ -9,9 +9,9 @@ public sealed record ArticlePreview
     /// <summary>Content that would be removed or changed, one sentence each.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 
-    /// <summary>Effects that the sender may not expect; null if there are none.</summary>
+    /// <summary>Effects that the sender may not expect; absent if there are none.</summary>
     public string? Notice { get; init; }
 
-    /// <summary>The difference from the current version; null for a new article.</summary>
+    /// <summary>The difference from the current version; absent for a new article.</summary>
     public VersionDifference? Difference { get; init; }
 }

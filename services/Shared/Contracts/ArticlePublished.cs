@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>Storage has a new version that readers should see.</summary>
+/// <summary>A public version of an article, as a line of the export has it.</summary>
+/// <remarks>It is also the event by which Storage announces a new version that readers should see.</remarks>
 public sealed record ArticlePublished
 {
     /// <summary>The whole article with version and path.</summary>
@@ -10,7 +11,7 @@ public sealed record ArticlePublished
     public required DateTimeOffset StoredAt { get; init; }
 
     /// <summary>
-    /// The first version that readers got; earlier ones were under embargo. Null in the export and from an earlier
+    /// The first version that readers got; earlier ones were under embargo. Absent in the export and from an earlier
     /// release, where it counts as 1.
     /// </summary>
     public int? FirstPublicVersion { get; init; }
@@ -21,9 +22,7 @@ public sealed record ArticlePublished
     /// </summary>
     public bool? IsRefiled { get; init; }
 
-    /// <summary>
-    /// Posts of the live blog, in Storage's export only. It repeats the article for each group of posts. On the bus,
-    /// each post is a <see cref="LivePostChanged"/>.
-    /// </summary>
+    /// <summary>Posts of a live blog. The export repeats the article for each group of posts.</summary>
+    /// <remarks>Only the export has them. On the bus, each post is a <see cref="LivePostChanged"/>.</remarks>
     public IReadOnlyList<LivePost>? Posts { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>The current version of an article as Storage has it, for the desk.</summary>
+/// <summary>The current version of an article, with the state that editors see.</summary>
 public sealed record ArticleState
 {
     /// <summary>The article, with version and path.</summary>
@@ -9,7 +9,7 @@ public sealed record ArticleState
     /// <summary>Time at which this version was stored.</summary>
     public required DateTimeOffset Stored { get; init; }
 
-    /// <summary>The key, person or source that made this version; null for Storage itself.</summary>
+    /// <summary>The key, person or source that made this version; absent for Storage itself.</summary>
     public string? By { get; init; }
 
     /// <summary>The reason for this version.</summary>
@@ -18,28 +18,30 @@ public sealed record ArticleState
     /// <summary><c>published</c>, <c>embargoed</c>, <c>withdrawn</c> by its source, or <c>killed</c>.</summary>
     public required string State { get; init; }
 
-    /// <summary>Whether the desk has taken the article over; its source then changes it only by proposals.</summary>
+    /// <summary>Whether an editor has changed the article, so that updates from its source need approval.</summary>
     public bool IsKeptByDesk { get; init; }
 
-    /// <summary>Number of proposals that wait for the desk.</summary>
+    /// <summary>Number of updates from sources that wait for an editor's approval.</summary>
     public int Proposals { get; init; }
 
-    /// <summary>Number of planned changes.</summary>
+    /// <summary>Number of scheduled changes.</summary>
     public int Plans { get; init; }
 
     /// <summary>Whether readers ever got a version. If not, no event has told any service of the article.</summary>
     public bool WasPublic { get; init; } = true;
 
-    /// <summary>Number of the planned changes that were stopped and need the desk.</summary>
+    /// <summary>Number of scheduled changes that a conflicting edit has stopped. They need a new time.</summary>
     public int StoppedPlans { get; init; }
 
     /// <summary>Whether its source has killed or withheld the article, or it has expired.</summary>
     public bool IsWithdrawnBySource { get; init; }
 
-    /// <summary>The last version that changed the words or the notes; null if none did.</summary>
+    /// <summary>The last version that changed the words or the notes; absent if none did.</summary>
     public int? TextVersion { get; init; }
 
-    /// <summary>Id of the plan that the request has made.</summary>
+    /// <summary>
+    /// Id of the scheduled change that the request has made, for <c>/api/articles/{id}/plans/{plan}</c>.
+    /// </summary>
     public string? Plan { get; init; }
 
     /// <summary>Fields that the request's whole article left out, and which it empties.</summary>

@@ -3,10 +3,10 @@ namespace Broadsheet.Contracts;
 /// <summary>A sound recording, such as an episode of a podcast.</summary>
 public sealed record AudioFile : ExtensibleRecord
 {
-    /// <summary>An absolute http(s) address.</summary>
+    /// <summary>The absolute http(s) URL of the file, or the <c>url</c> of an upload.</summary>
     public required string Address { get; init; }
 
-    /// <summary>Id of the <see cref="Recording"/> if the file was uploaded to this site.</summary>
+    /// <summary>Its id in the media library, if the file was uploaded to this site.</summary>
     public string? MediaId { get; init; }
 
     /// <summary>Media type, for example <c>audio/mpeg</c>.</summary>
@@ -30,9 +30,10 @@ public sealed record AudioFile : ExtensibleRecord
     /// <summary>Its maker or agency.</summary>
     public string? Credit { get; init; }
 
-    /// <summary>The file that readers get of an upload. Only Storage sets it.</summary>
+    /// <summary>The file that readers get of an upload. Read-only: the site sets it.</summary>
     public Playback? Playback { get; init; }
 
-    /// <summary>True if only the text names it: see <see cref="PlacedRecordings"/>. Otherwise null.</summary>
+    /// <summary>True if the site added this entry because the body names the upload; otherwise absent.</summary>
+    /// <remarks>See <see cref="PlacedRecordings"/>.</remarks>
     public bool? IsImplicit { get; init; }
 }

@@ -3,6 +3,6 @@ namespace Broadsheet.Contracts;
 /// <summary>One author: the name alone, without "By".</summary>
 public sealed record Byline : ExtensibleRecord
 {
-    /// <summary>The author's name.</summary>
+    /// <summary>A person or an agency, as readers see it; at most 300 characters.</summary>
     public required string Name { get; init; }
 }

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>An unfinished conversion of a recording.</summary>
-/// <param name="State">Its state.</param>
+/// <param name="State">Whether it waits, runs, has failed or cannot run on this site.</param>
 /// <param name="Percent">Its progress, from 0 to 100.</param>
 /// <param name="Fault">The reason for the last failure, or for the need of a conversion that is unavailable.</param>
 public sealed record ConversionStatus(ConversionState State, int Percent, RecordingFault? Fault)

@@ -5,6 +5,7 @@ namespace Broadsheet.Contracts;
 /// <summary>The comments of an import. Until it is started, the numbers are the dry run's forecast.</summary>
 public sealed record ImportCommentCounts : ExtensibleRecord
 {
+    /// <summary>Comments that are new to this site. The forecast still counts those of erased people.</summary>
     public int Added { get; init; }
 
     /// <summary>Comments that an earlier import has brought. Those deleted here do not return.</summary>

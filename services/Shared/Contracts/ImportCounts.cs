@@ -15,9 +15,16 @@ public sealed record ImportCounts : ExtensibleRecord
     /// <summary>Private, paid and doubtful texts, which go to the review queue.</summary>
     public int Review { get; init; }
 
+    /// <summary>Static pages that the export contains.</summary>
     public int Pages { get; init; }
+
+    /// <summary>Sections that the export's posts go to.</summary>
     public int Sections { get; init; }
+
+    /// <summary>Tags that the export lists, which become topics.</summary>
     public int Topics { get; init; }
+
+    /// <summary>Authors that the export lists.</summary>
     public int Authors { get; init; }
 
     /// <summary>Pictures, videos, audio files and documents that the site can store.</summary>
@@ -35,6 +42,6 @@ public sealed record ImportCounts : ExtensibleRecord
     /// <summary>Media files that the site now has.</summary>
     public int MediaStored { get; init; }
 
-    /// <summary>Null unless the import was asked for comments.</summary>
+    /// <summary>The outcome for the export's comments; absent unless the import was asked for them.</summary>
     public ImportCommentCounts? Comments { get; init; }
 }

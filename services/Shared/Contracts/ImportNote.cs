@@ -1,9 +1,13 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A line of an import's report.</summary>
-/// <param name="Kind">One of exposed, url, lost, review, missing, changed and skipped.</param>
-/// <param name="Title">Headline of the post, or name of the file or term; null if it is about the whole export.</param>
-/// <param name="Text">One or two sentences.</param>
+/// <param name="Kind">
+/// <c>exposed</c>, <c>url</c>, <c>lost</c>, <c>review</c>, <c>missing</c>, <c>changed</c> or <c>skipped</c>.
+/// </param>
+/// <param name="Title">
+/// Headline of the post, or name of the file or term; absent if it is about the whole export.
+/// </param>
+/// <param name="Text">The finding, in one or two sentences.</param>
 public sealed record ImportNote(string Kind, string? Title, string Text)
 {
     /// <summary>A text is not public in the export, but readers of this site get it.</summary>

@@ -1,8 +1,8 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The state of a job in one process.</summary>
-/// <param name="Name">Name of the job.</param>
-/// <param name="LastRunAt">End of its last run; null before the first.</param>
+/// <param name="Name">Identifies the background job within its process.</param>
+/// <param name="LastRunAt">End of its last run; absent before the first.</param>
 /// <param name="Failures">Number of its last runs that failed in a row.</param>
-/// <param name="Error">The reason why the last run failed; null if it did not.</param>
+/// <param name="Error">The reason why the last run failed; absent if it did not.</param>
 public sealed record JobStatus(string Name, DateTimeOffset? LastRunAt = null, int Failures = 0, string? Error = null);

@@ -6,9 +6,9 @@ namespace Broadsheet.Contracts;
 [JsonConverter(typeof(JsonStringEnumConverter<KillKind>))]
 public enum KillKind
 {
-    /// <summary>The desk no longer stands by the article: its page answers 410.</summary>
+    /// <summary>The publication no longer stands by the article. Its page returns 410.</summary>
     Editorial,
 
-    /// <summary>A legal demand: its page answers 451 (RFC 7725).</summary>
+    /// <summary>A legal demand. The page returns 451 (RFC 7725).</summary>
     Legal,
 }

@@ -1,6 +1,28 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>An article in the desk's list.</summary>
+/// <summary>An article in the list of articles, without its text.</summary>
+/// <param name="Id">Names the article in <c>/api/articles/{id}</c>.</param>
+/// <param name="Version">Number of its current version, from 1; 0 for an item that only the review queue has.</param>
+/// <param name="State">
+/// <c>published</c>, <c>embargoed</c>, <c>withdrawn</c> or <c>killed</c>; in the review queue <c>review</c> or
+/// <c>rejected</c>.
+/// </param>
+/// <param name="Stored">
+/// Time at which the current version was stored, or at which an item in the queue got its state. The list is sorted by
+/// it.
+/// </param>
+/// <param name="By">The key, person or source that made the current version.</param>
+/// <param name="Headline">The headline of the current version, as plain text.</param>
+/// <param name="Section">Names of its section and subsections, outermost first.</param>
+/// <param name="Source">Name of the publication, agency or feed that it comes from.</param>
+/// <param name="Path">
+/// Path of its page on the site, percent-encoded; absent for an item that only the review queue has.
+/// </param>
+/// <param name="Proposals">Number of updates from sources that wait for an editor's approval.</param>
+/// <param name="Plans">Number of scheduled changes.</param>
+/// <param name="StoppedPlans">
+/// Number of scheduled changes that a conflicting edit has stopped. They need a new time.
+/// </param>
 public sealed record ListedArticle(
     string Id,
     int Version,
@@ -19,7 +41,7 @@ public sealed record ListedArticle(
     /// <summary>Names of the authors.</summary>
     public IReadOnlyList<string> Bylines { get; init; } = [];
 
-    /// <summary>The kind of text; null for a plain report.</summary>
+    /// <summary>The kind of text; absent for a plain report.</summary>
     public ArticleKind? Kind { get; init; }
 
     /// <summary>Language as a BCP 47 tag.</summary>
@@ -43,25 +65,28 @@ public sealed record ListedArticle(
     /// <summary>Time at which the coverage of a live blog ended.</summary>
     public DateTimeOffset? LiveEnded { get; init; }
 
-    /// <summary>Id of the article that it translates.</summary>
+    /// <summary>Id of the article that it translates; absent for an original.</summary>
     public string? TranslationOf { get; init; }
 
-    /// <summary>The readers who get more than the teaser; null if it is free.</summary>
+    /// <summary>The readers who get more than the teaser; absent if it is free.</summary>
     public IReadOnlyList<string>? RestrictedTo { get; init; }
 
-    /// <summary>Its original was <c>corrected</c>, <c>withdrawn</c>, <c>killed</c> or <c>restricted</c>.</summary>
+    /// <summary>
+    /// For a translation that needs attention: its original was <c>corrected</c>, <c>withdrawn</c>, <c>killed</c> or
+    /// <c>restricted</c>. Otherwise absent.
+    /// </summary>
     public string? OriginalChange { get; init; }
 
     /// <summary>Time at which it will be unpublished.</summary>
     public DateTimeOffset? UnpublishAt { get; init; }
 
-    /// <summary>True if a note retracts it; otherwise null.</summary>
+    /// <summary>True if a note retracts it; otherwise absent.</summary>
     public bool? IsRetracted { get; init; }
 
-    /// <summary>The reasons why it is in review; null in the lists of stored articles.</summary>
+    /// <summary>The reasons why it is in review; absent in the lists of stored articles.</summary>
     public IReadOnlyList<string>? Reasons { get; init; }
 
-    /// <summary>Ids of the articles that a suspected kill may mean; null for other items.</summary>
+    /// <summary>Ids of the articles that a suspected kill may mean; absent for other items.</summary>
     public IReadOnlyList<string>? Candidates { get; init; }
 
     /// <summary>This entry with the optional fields that its article has.</summary>

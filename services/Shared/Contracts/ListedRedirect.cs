@@ -5,9 +5,9 @@ namespace Broadsheet.Contracts;
 /// <param name="From">The old URL: decoded, without a trailing slash or tracking parameters.</param>
 /// <param name="To">A path on this site, or the URL of another.</param>
 /// <param name="Status">301 (permanent) or 302 (temporary).</param>
-/// <param name="Version">Its <c>ETag</c>.</param>
+/// <param name="Version">The number in its <c>ETag</c>, for <c>If-Match</c>.</param>
 public sealed record ListedRedirect(string Id, string From, string To, int Status, int Version)
 {
-    /// <summary>Whether a live page has the old URL, so that the rule does not apply. Null if unknown.</summary>
+    /// <summary>Whether a live page has the old URL, so that the rule does not apply. Absent if unknown.</summary>
     public bool? IsShadowed { get; init; }
 }

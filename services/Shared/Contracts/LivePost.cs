@@ -17,10 +17,10 @@ public sealed record LivePost : ExtensibleRecord
     /// <summary>Whether readers may see the post. A withdrawn post has no text, and cannot come back.</summary>
     public ArticleStatus Status { get; init; } = ArticleStatus.Published;
 
-    /// <summary>Its title, plain text; null if it has none.</summary>
+    /// <summary>Its title, plain text; absent if it has none.</summary>
     public string? Headline { get; init; }
 
-    /// <summary>The text, in the HTML subset of <see cref="Article.Body"/>.</summary>
+    /// <summary>The text, in the same HTML subset as an article's <c>body</c>.</summary>
     public string Body { get; init; } = "";
 
     /// <summary>Names of its authors.</summary>

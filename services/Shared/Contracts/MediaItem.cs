@@ -9,10 +9,10 @@ public sealed record MediaItem : IRedactable
     /// <summary>The version for <c>If-Match</c>.</summary>
     public required int Version { get; init; }
 
-    /// <summary>The kind of file.</summary>
+    /// <summary>Whether it is a picture, a video, an audio file or a document.</summary>
     public required MediaKind Kind { get; init; }
 
-    /// <summary>Its public URL.</summary>
+    /// <summary>The URL at which readers get the file.</summary>
     public required string Url { get; init; }
 
     /// <summary>Time at which it was uploaded, or at which its first article was published.</summary>
@@ -27,7 +27,7 @@ public sealed record MediaItem : IRedactable
     /// <summary>Photographer or agency.</summary>
     public string? Credit { get; init; }
 
-    /// <summary>Alternative text: empty if the picture is decorative, null if nobody has said.</summary>
+    /// <summary>Alternative text: empty if the picture is decorative, absent if nobody has said.</summary>
     public string? Alt { get; init; }
 
     /// <summary>Further words by which it is found.</summary>
@@ -66,7 +66,7 @@ public sealed record MediaItem : IRedactable
     /// <summary>Its conversion, while that is unfinished.</summary>
     public ConversionStatus? Conversion { get; init; }
 
-    /// <summary>The parts of the uploaded file that readers do not get; null if none are known.</summary>
+    /// <summary>The parts of the uploaded file that readers do not get; absent if none are known.</summary>
     public IReadOnlyList<Omission>? Omissions { get; init; }
 
     /// <summary>The tracks and the original of a video or sound file.</summary>

@@ -6,15 +6,15 @@ namespace Broadsheet.Contracts;
 [JsonConverter(typeof(JsonStringEnumConverter<MediaKind>))]
 public enum MediaKind
 {
-    /// <summary>A picture.</summary>
+    /// <summary>A photo, graphic or animation, which the site serves in several sizes.</summary>
     Picture,
 
-    /// <summary>A video file.</summary>
+    /// <summary>An uploaded video, which articles use in <c>videos</c>.</summary>
     Video,
 
-    /// <summary>A sound file.</summary>
+    /// <summary>An uploaded sound file, which articles use in <c>audio</c>.</summary>
     Audio,
 
-    /// <summary>A PDF or office document.</summary>
+    /// <summary>A PDF, office, CSV or text file, which readers download.</summary>
     Document,
 }

@@ -6,10 +6,10 @@ public sealed record MediumUse
     /// <summary>The most articles that are listed for one picture.</summary>
     public const int MostListed = 200;
 
-    /// <summary>Id of the article.</summary>
+    /// <summary>Names the article in <c>/api/articles/{id}</c>.</summary>
     public required string ArticleId { get; init; }
 
-    /// <summary>Its headline.</summary>
+    /// <summary>The article's current headline, as plain text.</summary>
     public required string Headline { get; init; }
 
     /// <summary>Path of its section, as in the limit of a key: <c>news/local</c>.</summary>
@@ -21,6 +21,6 @@ public sealed record MediumUse
     /// <summary>Time of its first publication.</summary>
     public required DateTimeOffset FirstPublished { get; init; }
 
-    /// <summary>The picture with the article's own caption; null if only a change or a copy has it.</summary>
+    /// <summary>The picture with the article's own caption; absent if only a change or a copy has it.</summary>
     public Picture? Picture { get; init; }
 }

@@ -4,7 +4,7 @@ namespace Broadsheet.Contracts;
 /// <param name="Kind">The part, and the reason.</param>
 public sealed record Omission(OmissionKind Kind) : ExtensibleRecord
 {
-    /// <summary>The number of a recording's track among those of its type, from 1; null for other parts.</summary>
+    /// <summary>The number of a recording's track among those of its type, from 1; absent for other parts.</summary>
     public int? Track { get; init; }
 
     /// <summary>The track's language as a BCP 47 tag, if the file states it.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Broadsheet.Contracts;
 
-/// <summary>The part of a file that an <see cref="Omission"/> names.</summary>
+/// <summary>The part of an uploaded file that readers do not get.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<OmissionKind>))]
 public enum OmissionKind
 {
@@ -21,13 +21,16 @@ public enum OmissionKind
     /// <summary>Embedded subtitles, which need an editor's approval.</summary>
     Subtitles,
 
-    /// <summary>Embedded subtitles that cannot become a caption track.</summary>
+    /// <summary>
+    /// Embedded subtitles that cannot become a caption track: pictures, broadcast captions, empty ones, or those beyond
+    /// 4 MB for all tracks.
+    /// </summary>
     UnreadSubtitles,
 
     /// <summary>A track of positions, time codes or other data.</summary>
     Data,
 
-    /// <summary>Chapters that the result lacks.</summary>
+    /// <summary>Chapters that begin after the end, or together with another.</summary>
     Chapters,
 
     /// <summary>A cover, the pictures of chapters, or an attached file.</summary>
@@ -39,7 +42,10 @@ public enum OmissionKind
     /// <summary>The motion of an animation that exceeds the limits.</summary>
     LargeAnimation,
 
-    /// <summary>The motion of an animation that is not kept for another reason, such as its format.</summary>
+    /// <summary>
+    /// The motion of an animation that is not kept for another reason, such as that of a PNG, an AVIF or a damaged
+    /// file.
+    /// </summary>
     Animation,
 
     /// <summary>The pictures of a file besides its main one.</summary>
@@ -48,6 +54,6 @@ public enum OmissionKind
     /// <summary>The short video that a phone has saved within a photo.</summary>
     MotionPhoto,
 
-    /// <summary>The last frames of an animation whose file is incomplete.</summary>
+    /// <summary>The last frames of an incomplete GIF.</summary>
     CutShort,
 }

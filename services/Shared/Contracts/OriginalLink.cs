@@ -9,7 +9,7 @@ public sealed record OriginalLink : ExtensibleRecord
     /// <summary>The <c>originalChange</c> of a free translation whose original is restricted.</summary>
     public const string Restricted = "restricted";
 
-    /// <summary>Id of the article.</summary>
+    /// <summary>Names the original in <c>/api/articles/{id}</c>.</summary>
     public required string Id { get; init; }
 
     /// <summary>The version that the translation follows.</summary>

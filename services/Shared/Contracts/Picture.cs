@@ -8,12 +8,12 @@ namespace Broadsheet.Contracts;
 /// </summary>
 public sealed record Picture : ExtensibleRecord
 {
-    /// <summary>Address at its source: absolute, http or https.</summary>
+    /// <summary>The absolute http or https URL at its source, from which the site copies it.</summary>
     public string? Address { get; init; }
 
     /// <summary>
-    /// Id of its master, see <see cref="Medium.Id"/>. <see cref="Width"/> and <see cref="Height"/> are then those of
-    /// the master.
+    /// Its id in the media library, as <c>POST /api/media</c> returns it. <see cref="Width"/> and <see cref="Height"/>
+    /// are then those of the stored picture.
     /// </summary>
     public string? MediaId { get; init; }
 
@@ -25,7 +25,7 @@ public sealed record Picture : ExtensibleRecord
     /// </summary>
     public string? Credit { get; init; }
 
-    /// <summary>Alternative text for readers who cannot see it: empty if it is decorative, null if unknown.</summary>
+    /// <summary>Alternative text for readers who cannot see it: empty if it is decorative, absent if unknown.</summary>
     public string? Alt { get; init; }
 
     /// <summary>Width in pixels, if known.</summary>
@@ -35,11 +35,12 @@ public sealed record Picture : ExtensibleRecord
     public int? Height { get; init; }
 
     /// <summary>
-    /// The colour to show until it has loaded, as <c>#rrggbb</c>; null without a master, or if it has transparency.
+    /// The colour to show until it has loaded, as <c>#rrggbb</c>; absent if the site has no copy, or if it has
+    /// transparency.
     /// </summary>
     public string? Colour { get; init; }
 
-    /// <summary>True if its master is an animation; otherwise null. The site sets it.</summary>
+    /// <summary>True if the picture is an animation; otherwise absent. Read-only: the site sets it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsAnimated { get; init; }
 

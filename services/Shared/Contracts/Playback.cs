@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>
-/// The files that readers get of an uploaded <see cref="Recording"/>. Storage sets it in every article that has the
+/// The files that readers get of an uploaded video or audio file. The site sets it in every article that has the
 /// recording, and keeps it current.
 /// </summary>
 public sealed record Playback : ExtensibleRecord
@@ -15,7 +15,7 @@ public sealed record Playback : ExtensibleRecord
     /// <summary>Media type of that file.</summary>
     public required string Type { get; init; }
 
-    /// <summary>Its size in bytes; null until it is ready.</summary>
+    /// <summary>Its size in bytes; absent until it is ready.</summary>
     public long? Size { get; init; }
 
     /// <summary>Length in seconds, if known.</summary>
@@ -30,7 +30,7 @@ public sealed record Playback : ExtensibleRecord
     /// <summary>A frame of the video. It has the recording's id, so every rule for that id covers it too.</summary>
     public Picture? Poster { get; init; }
 
-    /// <summary>Path of the copy for slow connections; null if there is none.</summary>
+    /// <summary>Path of the copy for slow connections; absent if there is none.</summary>
     public string? LightPath { get; init; }
 
     /// <summary>Size of that copy in bytes.</summary>

@@ -1,4 +1,6 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>A page of posts. Send <c>next</c> as <c>after</c>; the last page has none.</summary>
+/// <summary>A page of a live blog's posts.</summary>
+/// <param name="Posts">The posts on this page, each with its text.</param>
+/// <param name="Next">The value of <c>after</c> for the next page; absent on the last.</param>
 public sealed record PostListPage(IEnumerable<LivePost> Posts, string? Next);

@@ -30,6 +30,6 @@ public sealed record ProcessStatus(
     /// <summary>The outside services that it uses.</summary>
     public IReadOnlyList<OutsideServiceStatus> OutsideServices { get; init; } = [];
 
-    /// <summary>The disk that has its data; null if it keeps none, or does not tell.</summary>
+    /// <summary>The disk that has its data; absent if it keeps none, or does not tell.</summary>
     public DiskUsage? Disk { get; init; }
 }

@@ -4,7 +4,7 @@ namespace Broadsheet.Contracts;
 /// <param name="TimeZone">The publication's time zone, in which days begin.</param>
 /// <param name="Total">Reads of all these days.</param>
 /// <param name="Days">Every day, the oldest first.</param>
-/// <param name="Articles">The most read articles of these days; null in the report of one article.</param>
+/// <param name="Articles">The most read articles of these days; absent in the report of one article.</param>
 public sealed record ReadReport(
     string TimeZone,
     long Total,
@@ -12,6 +12,6 @@ public sealed record ReadReport(
     IReadOnlyList<ArticleReadCount>? Articles
 )
 {
-    /// <summary>The referring sites and campaigns of these days; null in the report of one article.</summary>
+    /// <summary>The referring sites and campaigns of these days; absent in the report of one article.</summary>
     public VisitCounts? Visits { get; init; }
 }

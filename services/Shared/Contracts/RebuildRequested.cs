@@ -8,6 +8,6 @@ public sealed record RebuildRequested
     /// <summary>Name of the service: <c>search</c> or <c>rendering</c>. Other services ignore the event.</summary>
     public required string Service { get; init; }
 
-    /// <summary>Time of the request.</summary>
+    /// <summary>Time at which the operator asked for the rebuild.</summary>
     public required DateTimeOffset RequestedAt { get; init; }
 }

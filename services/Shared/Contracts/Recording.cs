@@ -59,7 +59,7 @@ public sealed record Recording : ExtensibleRecord
     /// <summary>Size in bytes.</summary>
     public long Size { get; init; }
 
-    /// <summary>Length in seconds; null if the file does not state it.</summary>
+    /// <summary>Length in seconds; absent if the file does not state it.</summary>
     public double? Duration { get; init; }
 
     /// <summary>Width of a video in pixels.</summary>
@@ -73,7 +73,7 @@ public sealed record Recording : ExtensibleRecord
 
     /// <summary>
     /// True while the upload waits for its conversion: its URL returns 404, and its other facts may change. False after
-    /// that, and null if the upload itself is public.
+    /// that, and absent if the upload itself is public.
     /// </summary>
     public bool? IsPending { get; init; }
 
@@ -83,7 +83,7 @@ public sealed record Recording : ExtensibleRecord
     /// <summary>That fault and its remedy in English.</summary>
     public string? Warning => Fault is { } fault ? RecordingFaults.Describe(fault) : null;
 
-    /// <summary>The parts that readers do not get, as far as is known before the conversion; null if none.</summary>
+    /// <summary>The parts that readers do not get, as far as is known before the conversion; absent if none.</summary>
     public IReadOnlyList<Omission>? Omissions { get; init; }
 
     /// <summary>Its path on the site.</summary>

@@ -12,7 +12,7 @@ public sealed record RecordingSource
     /// <summary>Whether the site still has the original.</summary>
     public bool HasOriginal { get; init; }
 
-    /// <summary>Time at which the original is deleted; null while it is the only copy.</summary>
+    /// <summary>Time at which the original is deleted; absent while it is the only copy.</summary>
     public DateTimeOffset? OriginalExpires { get; init; }
 
     /// <summary>Whether the site has a Transcoder and a file from which to convert again.</summary>

@@ -12,6 +12,7 @@ public sealed record SiteExportStatus : ExtensibleRecord
     /// <summary>The file of an export that says what it has and lacks. It is written last.</summary>
     public const string ReportName = "report.md";
 
+    /// <summary>Time at which the export was requested.</summary>
     public required DateTimeOffset Started { get; init; }
 
     /// <summary>Time of the last progress.</summary>
@@ -38,10 +39,13 @@ public sealed record SiteExportStatus : ExtensibleRecord
     /// <summary>Number of articles that changed after they were written, and are not public now.</summary>
     public int Overtaken { get; init; }
 
+    /// <summary>Number of static pages that were written.</summary>
     public int Pages { get; init; }
 
+    /// <summary>Number of readers' comments that were written.</summary>
     public int Comments { get; init; }
 
+    /// <summary>Number of pictures, recordings and documents that were written.</summary>
     public int MediaFiles { get; init; }
 
     /// <summary>Number of articles that have been dealt with.</summary>

@@ -12,7 +12,7 @@ public sealed record StaticPageReport : IRedactable
     /// <summary>Its percent-encoded path on the site.</summary>
     public required string Url { get; init; }
 
-    /// <summary>Its heading.</summary>
+    /// <summary>The page's heading as plain text. The footer links to it by these words.</summary>
     public required string Title { get; init; }
 
     /// <summary>One or two sentences under the title.</summary>
@@ -54,13 +54,13 @@ public sealed record StaticPageReport : IRedactable
     /// <summary>Whether it is a Markdown file, which the API cannot change.</summary>
     public bool IsFile { get; init; }
 
-    /// <summary>Its <c>ETag</c>; 0 for a file.</summary>
+    /// <summary>The number in its <c>ETag</c>, for <c>If-Match</c>; 0 for a file.</summary>
     public int Version { get; init; }
 
-    /// <summary>Time of the last change; null for a file.</summary>
+    /// <summary>Time of the last change; absent for a file.</summary>
     public DateTimeOffset? Updated { get; init; }
 
-    /// <summary>After a change: what was left out or done besides, one sentence each.</summary>
+    /// <summary>After a change: content that was left out, and side effects, one sentence each.</summary>
     public IReadOnlyList<string>? Changes { get; init; }
 
     object IRedactable.Redact() =>

@@ -1,7 +1,9 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A large file that is sent in parts, so that it passes proxies and survives a broken connection.</summary>
-/// <param name="Id">Its name in later requests. It cannot be guessed.</param>
+/// <param name="Id">
+/// Names the upload in <c>/api/uploads/{id}</c> and in the parameter <c>upload</c>. Treat it as a secret.
+/// </param>
 /// <param name="Size">Size of the whole file in bytes.</param>
 /// <param name="Offset">Bytes that are stored. The next part starts here.</param>
 /// <param name="Expires">Time at which it is deleted, unless another part arrives.</param>

@@ -3,10 +3,10 @@ namespace Broadsheet.Contracts;
 /// <summary>A video file or stream.</summary>
 public sealed record Video : ExtensibleRecord
 {
-    /// <summary>An absolute http(s) address.</summary>
+    /// <summary>The absolute http(s) URL of the file or stream, or the <c>url</c> of an upload.</summary>
     public required string Address { get; init; }
 
-    /// <summary>Id of the <see cref="Recording"/> if the file was uploaded to this site.</summary>
+    /// <summary>Its id in the media library, if the file was uploaded to this site.</summary>
     public string? MediaId { get; init; }
 
     /// <summary>Size of the file in bytes, if known.</summary>
@@ -15,7 +15,7 @@ public sealed record Video : ExtensibleRecord
     /// <summary>Media type, for example <c>video/mp4</c>.</summary>
     public string? Type { get; init; }
 
-    /// <summary>Title of the video.</summary>
+    /// <summary>A short name for the video, as plain text.</summary>
     public string? Title { get; init; }
 
     /// <summary>Description of the video.</summary>
@@ -24,16 +24,16 @@ public sealed record Video : ExtensibleRecord
     /// <summary>Its maker or agency.</summary>
     public string? Credit { get; init; }
 
-    /// <summary>Address of a still picture.</summary>
+    /// <summary>URL of a still picture, shown before the video plays.</summary>
     public string? Poster { get; init; }
 
-    /// <summary>Id of the still picture's master.</summary>
+    /// <summary>The <c>mediaId</c> of the site's copy of that still picture.</summary>
     public Picture? Still { get; init; }
 
     /// <summary>Length in seconds.</summary>
     public double? Duration { get; init; }
 
-    /// <summary>Its captions, one entry for each language; null if there are none.</summary>
+    /// <summary>Up to 10 caption tracks, one for each language; absent if there are none.</summary>
     public IReadOnlyList<CaptionTrack>? Captions { get; init; }
 
     /// <summary>Width in pixels, if known.</summary>
@@ -42,9 +42,10 @@ public sealed record Video : ExtensibleRecord
     /// <summary>Height in pixels, if known.</summary>
     public int? Height { get; init; }
 
-    /// <summary>The files that readers get of an upload. Only Storage sets it.</summary>
+    /// <summary>The files that readers get of an upload. Read-only: the site sets it.</summary>
     public Playback? Playback { get; init; }
 
-    /// <summary>True if only the text names it: see <see cref="PlacedRecordings"/>. Otherwise null.</summary>
+    /// <summary>True if the site added this entry because the body names the upload; otherwise absent.</summary>
+    /// <remarks>See <see cref="PlacedRecordings"/>.</remarks>
     public bool? IsImplicit { get; init; }
 }

@@ -1,8 +1,8 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Arrivals of readers on the site's pages. Crawlers and links within the site do not count.</summary>
-/// <param name="Total">All arrivals.</param>
-/// <param name="Direct">Those for which the browser named no other site: bookmarks, apps and mail.</param>
+/// <param name="Total">Number of all arrivals, direct or referred.</param>
+/// <param name="Direct">Arrivals for which the browser named no other site: bookmarks, apps and mail.</param>
 /// <param name="Sites">The others by the host name of the referring site, the most frequent ones.</param>
 /// <param name="Campaigns">Arrivals by the <c>utm_source</c> and <c>utm_campaign</c> of their link.</param>
 public sealed record VisitCounts(

@@ -6,8 +6,10 @@ namespace Broadsheet.Fetching;
 /// <summary>The site's user name and password, or its token, for a source. They are never shown again.</summary>
 public sealed record Credentials : ExtensibleRecord
 {
+    /// <summary>User name for HTTP Basic authentication.</summary>
     public string? User { get; init; }
 
+    /// <summary>Password for HTTP Basic authentication, sent with <see cref="User"/>.</summary>
     public string? Password { get; init; }
 
     /// <summary>Bearer token or API key. If set, user and password are ignored.</summary>

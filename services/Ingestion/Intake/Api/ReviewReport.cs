@@ -14,7 +14,7 @@ internal sealed record ReviewReport(string State, string Tag, DateTimeOffset Sin
     /// <summary>Notes to editors that came with it.</summary>
     public IReadOnlyList<string>? EditorNotes { get; init; }
 
-    /// <summary>Public articles that a suspected kill may mean. None of them was changed.</summary>
+    /// <summary>Up to five public articles that a suspected kill may mean. None of them was changed.</summary>
     public IReadOnlyList<KillCandidate>? Candidates { get; init; }
 
     /// <summary>The key or person that rejected it, and the reason.</summary>

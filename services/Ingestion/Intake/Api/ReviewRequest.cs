@@ -9,7 +9,7 @@ internal sealed record ReviewRequest
     /// <summary>Time of the release. Without it the item appears now, or when its own embargo ends.</summary>
     public DateTimeOffset? Time { get; init; }
 
-    /// <summary>The reason, for editors.</summary>
+    /// <summary>The reason for the decision, which only editors see; truncated to 1,000 characters.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Another name of <c>reason</c>, as in <c>PATCH</c>.</summary>

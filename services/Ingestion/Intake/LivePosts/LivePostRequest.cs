@@ -4,7 +4,7 @@ using Broadsheet.Formats.Articles;
 
 namespace Broadsheet.Ingestion.Intake.LivePosts;
 
-/// <summary>A post of a live blog as a client sends it. A change names only the members that it changes.</summary>
+/// <summary>A post of a live blog as a client sends it. A change names only the fields that it changes.</summary>
 internal sealed record LivePostRequest
 {
     /// <summary>The client's identifier of the post. Sending the same guid again changes the post.</summary>
@@ -17,17 +17,21 @@ internal sealed record LivePostRequest
         init => field = value ?? "";
     }
 
-    /// <summary>The text as HTML; elements outside the supported subset are removed.</summary>
+    /// <summary>
+    /// The text as HTML, at most 20,000 characters. Elements outside the supported subset are removed.
+    /// </summary>
     public string? Body { get; init; }
 
     /// <summary>Authors' names, without "By".</summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Bylines { get; init; }
 
-    /// <summary>Pictures, below the text. Name uploaded ones by <c>mediaId</c>.</summary>
+    /// <summary>Up to 10 pictures, shown below the text. Name uploaded ones by <c>mediaId</c>.</summary>
     public IReadOnlyList<Picture>? Pictures { get; init; }
 
-    /// <summary>Time of the post (RFC 3339), by which posts are sorted. The default is now.</summary>
+    /// <summary>
+    /// Time of the post (RFC 3339), by which posts are sorted. By default now; at most five minutes ahead.
+    /// </summary>
     public DateTimeOffset? Published { get; init; }
 
     /// <summary>Whether the post is pinned above all others. A post that was pinned before is unpinned.</summary>

@@ -7,11 +7,11 @@ namespace Broadsheet.Ingestion.Sources.Admin;
 internal sealed record SectionRuleSettings
 {
     /// <summary>
-    /// A topic or section of the item, or the beginning of its address's path, which begins with a slash.
+    /// A topic or section of the item, or the beginning of the path in its URL, such as <c>/sport</c>.
     /// </summary>
     public string? Match { get; init; }
 
-    /// <summary>The section path, as a text or a list.</summary>
+    /// <summary>The section that matching items get, as one text (<c>News / Local</c>) or a list of names.</summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Section { get; init; }
 }

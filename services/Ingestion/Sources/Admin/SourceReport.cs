@@ -8,10 +8,13 @@ namespace Broadsheet.Ingestion.Sources.Admin;
 /// <summary>A source with its state, for operators. Credentials are left out.</summary>
 internal sealed record SourceReport
 {
+    /// <summary>Names the source in <c>/api/sources/{id}</c>.</summary>
     public required string Id { get; init; }
 
+    /// <summary>The name that readers see as the source of its articles.</summary>
     public required string Name { get; init; }
 
+    /// <summary>URL of the feed that is polled.</summary>
     public required string Address { get; init; }
 
     /// <summary>Its format as found at the last poll.</summary>
@@ -20,14 +23,19 @@ internal sealed record SourceReport
     /// <summary>The feed's own title.</summary>
     public string? Title { get; init; }
 
+    /// <summary>Fallback URLs, tried in order when <see cref="Address"/> fails.</summary>
     public IReadOnlyList<string> AlternateAddresses { get; init; } = [];
 
+    /// <summary>Names of the default section for items without one, outermost first.</summary>
     public IReadOnlyList<string> Section { get; init; } = [];
 
+    /// <summary>Rules that give items another section. The first match counts.</summary>
     public IReadOnlyList<SectionRule> SectionRules { get; init; } = [];
 
+    /// <summary>Default language for items without one, as a BCP 47 tag.</summary>
     public string? Language { get; init; }
 
+    /// <summary>Default copyright notice for items without one.</summary>
     public string? Rights { get; init; }
 
     /// <summary>
@@ -36,34 +44,39 @@ internal sealed record SourceReport
     /// </summary>
     public int Priority { get; init; }
 
-    /// <summary>Polling interval that an operator has set; null if it follows the source's rhythm.</summary>
+    /// <summary>Polling interval that an operator has set; absent if it follows the source's rhythm.</summary>
     public int? PollEveryMinutes { get; init; }
 
+    /// <summary>Whether the text is fetched from an item's page if the feed has only a summary.</summary>
     public bool FullContent { get; init; }
 
-    /// <summary>Days after their last change for which its unused items are kept; null for ever.</summary>
+    /// <summary>
+    /// Days after their last change for which its unused items are kept; absent if they are kept for ever.
+    /// </summary>
     public int? RetentionDays { get; init; }
 
-    /// <summary>Its review policy.</summary>
+    /// <summary>Its review policy: <c>review-doubtful</c>, <c>review-all</c> or <c>explicit-only</c>.</summary>
     public string? Policy { get; init; }
 
-    /// <summary>The agency whose conventions its items follow; null if the format alone decides.</summary>
+    /// <summary>The agency whose conventions its items follow; absent if the format alone decides.</summary>
     public string? Profile { get; init; }
 
     /// <summary>Whether it has credentials; they are never shown.</summary>
     public bool HasCredentials { get; init; }
 
-    /// <summary>Why it is paused: <c>operator</c> or <c>failures</c>. Null if it is not.</summary>
+    /// <summary>The cause of a pause: <c>operator</c> or <c>failures</c>. Absent if it is not paused.</summary>
     public string? PausedBy { get; init; }
 
-    /// <summary>Time of the next poll; null while the source is paused.</summary>
+    /// <summary>Time of the next poll; absent while the source is paused.</summary>
     public DateTimeOffset? NextPoll { get; init; }
 
+    /// <summary>Time of the latest poll, successful or not; absent before the first.</summary>
     public DateTimeOffset? LastPoll { get; init; }
 
+    /// <summary>Time of the latest successful poll; absent before the first.</summary>
     public DateTimeOffset? LastSuccess { get; init; }
 
-    /// <summary>The problem at the last poll; null if there was none.</summary>
+    /// <summary>The problem at the last poll; absent if there was none.</summary>
     public string? LastError { get; init; }
 
     /// <summary>Number of failed polls since the last success.</summary>
@@ -84,6 +97,7 @@ internal sealed record SourceReport
     /// <summary>Recent items that were left out, each with the reason.</summary>
     public IReadOnlyList<string> Dropped { get; init; } = [];
 
+    /// <summary>The last 10 articles that were accepted from it, those of the latest poll first.</summary>
     public IReadOnlyList<RecentArticle> Latest { get; init; } = [];
 
     /// <summary>Refused claims of this source to articles of other sources, the newest first.</summary>
@@ -98,7 +112,7 @@ internal sealed record SourceReport
     /// <summary>Reasons why pictures of this source were left out, the newest first.</summary>
     public IReadOnlyList<NoteReport> PicturesLeftOut { get; init; } = [];
 
-    /// <summary>A permanent redirect that is not followed yet; null if there is none.</summary>
+    /// <summary>A permanent redirect that is not followed yet; absent if there is none.</summary>
     public string? AnnouncedMove { get; init; }
 
     /// <summary>Permanent redirects that were followed, the newest first.</summary>
@@ -107,7 +121,7 @@ internal sealed record SourceReport
     /// <summary>State of the subscription at its hub, if it has one.</summary>
     public HubReport? Hub { get; init; }
 
-    /// <summary>A side effect of the request, such as removed credentials; null if there was none.</summary>
+    /// <summary>A side effect of the request, such as removed credentials; absent if there was none.</summary>
     public string? Note { get; init; }
 
     public static SourceReport Create(

@@ -13,27 +13,28 @@ namespace Broadsheet.Ingestion.Sources.Admin;
 internal sealed record SourceSettings
 {
     /// <summary>
-    /// Name for readers. If it is left out, the feed at the address is searched now, and its title becomes the name.
+    /// The name that readers see, truncated to 300 characters. If it is left out, the feed at <see cref="Address"/> is
+    /// looked up now, and its title becomes the name.
     /// </summary>
     public string? Name { get; init; }
 
-    /// <summary>Address of the feed. Without a name, it can also be the address of a site.</summary>
+    /// <summary>The http or https URL of the feed. Without a name, it can also be the URL of a website.</summary>
     public string? Address { get; init; }
 
-    /// <summary>Other addresses of the same feed, tried when the first fails.</summary>
+    /// <summary>Up to 10 fallback URLs of the same feed, tried in order when <see cref="Address"/> fails.</summary>
     public IReadOnlyList<string>? AlternateAddresses { get; init; }
 
-    /// <summary>Section path of items without one, as a text or a list.</summary>
+    /// <summary>Default section for items without one, as one text (<c>News / Local</c>) or a list of names.</summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Section { get; init; }
 
-    /// <summary>Rules that give items another section. The first rule that fits applies.</summary>
+    /// <summary>Up to 100 rules that give items another section. The first match counts.</summary>
     public IReadOnlyList<SectionRuleSettings>? SectionRules { get; init; }
 
     /// <summary>Language of items without one, BCP 47.</summary>
     public string? Language { get; init; }
 
-    /// <summary>Copyright notice of items without one.</summary>
+    /// <summary>Default copyright notice for items without one, truncated to 300 characters.</summary>
     public string? Rights { get; init; }
 
     /// <summary>
@@ -45,12 +46,15 @@ internal sealed record SourceSettings
     /// <summary>Polling interval, 1 to 1440 minutes; by default it follows the source's own rhythm.</summary>
     public int? PollEveryMinutes { get; init; }
 
-    /// <summary>Whether to fetch the text of an item from its page if the feed has only a part of it.</summary>
+    /// <summary>
+    /// Whether to fetch the text from an item's page if the feed has only a summary; at most 20 pages per poll. Off by
+    /// default.
+    /// </summary>
     public bool? FullContent { get; init; }
 
     /// <summary>
-    /// Days after their last change at which its unused items are deleted; 0 to keep them for ever, which is the
-    /// default. If left out, it stays the same.
+    /// Days after their last change at which its unused items are deleted, at most 36,500. The default, 0, keeps them
+    /// for ever. If left out, it stays the same.
     /// </summary>
     public int? RetentionDays { get; init; }
 
@@ -68,7 +72,7 @@ internal sealed record SourceSettings
 
     /// <summary>
     /// User and password, or a token, for a feed that requires them. If left out, they stay the same as long as the
-    /// scheme, host and port of the address do. An empty object removes them.
+    /// scheme, host and port of <see cref="Address"/> do. An empty object removes them.
     /// </summary>
     public Credentials? Credentials { get; init; }
 

@@ -18,6 +18,6 @@ internal sealed record PollResult
     /// <summary>Items left out, each with its reason; not more than 50.</summary>
     public IReadOnlyList<string> Dropped { get; init; } = [];
 
-    /// <summary>The failure and what to do about it; null if there was none.</summary>
+    /// <summary>The failure and what to do about it; absent if there was none.</summary>
     public string? Error { get; init; }
 }

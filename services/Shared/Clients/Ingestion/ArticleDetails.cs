@@ -6,26 +6,69 @@ using Broadsheet.Site;
 
 namespace Broadsheet.Clients.Ingestion;
 
-/// <summary>The response of <c>GET /api/articles/{id}</c>; <c>openapi.json</c> describes its fields.</summary>
+/// <summary>An article with its state and its progress, as <c>GET /api/articles/{id}</c> returns it.</summary>
+/// <remarks>It has only the fields that the newsroom reads.</remarks>
+/// <param name="Id">The article's permanent id: 16 lower-case letters and digits.</param>
+/// <param name="Version">The version that is stored; 0 before the first.</param>
+/// <param name="Waiting">Number of copies that were accepted and not stored yet.</param>
+/// <param name="State">
+/// <c>published</c>, <c>embargoed</c>, <c>withdrawn</c> or <c>killed</c>; <c>review</c> or <c>rejected</c> if only the
+/// queue has it.
+/// </param>
+/// <param name="Article">
+/// The article in the format that the API accepts; absent while Storage cannot be reached.
+/// </param>
 public sealed record ArticleDetails(string Id, int Version, int Waiting, string? State, JsonObject? Article)
 {
+    /// <summary>Time at which this version was stored.</summary>
     public DateTimeOffset? Stored { get; init; }
+
+    /// <summary>Time at which search first found this version; absent until then.</summary>
     public DateTimeOffset? Indexed { get; init; }
+
+    /// <summary>Time at which pages first showed this version; absent until then.</summary>
     public DateTimeOffset? Visible { get; init; }
+
+    /// <summary>Path of its page on the site, percent-encoded.</summary>
     public string? Path { get; init; }
+
+    /// <summary>Absolute URL of its page.</summary>
     public string? Address { get; init; }
+
+    /// <summary>Id of the article that has this one as a copy; absent for an article of its own.</summary>
     public string? PartOf { get; init; }
+
+    /// <summary>The key, person or source that created this version.</summary>
     public string? By { get; init; }
+
+    /// <summary>Number of updates from sources that wait for an editor's approval.</summary>
     public int Proposals { get; init; }
+
+    /// <summary>Number of scheduled changes.</summary>
     public int Plans { get; init; }
+
+    /// <summary>Number of scheduled changes that a conflicting edit has stopped. They need a new time.</summary>
     public int StoppedPlans { get; init; }
+
+    /// <summary>Whether its source has killed or withheld the article, or it has expired.</summary>
     public bool IsWithdrawnBySource { get; init; }
+
+    /// <summary>The last version that changed the words or the notes; absent if none did.</summary>
     public int? TextVersion { get; init; }
+
+    /// <summary>
+    /// For a translation that needs attention: its original was <c>corrected</c>, <c>withdrawn</c>, <c>killed</c> or
+    /// <c>restricted</c>. Otherwise absent.
+    /// </summary>
     public string? OriginalChange { get; init; }
+
+    /// <summary>The note that readers get instead of a killed article.</summary>
     public KillNotice? Kill { get; init; }
+
+    /// <summary>Content that was removed from the newest copy or changed, one sentence each.</summary>
     public IReadOnlyList<string>? Changes { get; init; }
 
-    /// <summary>The version that waits for review or was rejected; null if there is none.</summary>
+    /// <summary>The version that waits for review or was rejected; absent if there is none.</summary>
     public JsonObject? Review { get; init; }
 
     /// <summary>The tag of <see cref="Review"/>.</summary>

@@ -7,13 +7,13 @@ namespace Broadsheet.Clients.Ingestion;
 /// </summary>
 public sealed record KillReport
 {
-    /// <summary>Id of the article.</summary>
+    /// <summary>Names the killed article in <c>/api/articles/{id}</c>.</summary>
     public required string Id { get; init; }
 
     /// <summary>The kind of reason and the note for readers.</summary>
     public required KillNotice Kill { get; init; }
 
-    /// <summary>The reason, for the desk.</summary>
+    /// <summary>The reason, which only editors see.</summary>
     public string? Reason { get; init; }
 
     /// <summary>The key or person that killed the article.</summary>
@@ -25,7 +25,7 @@ public sealed record KillReport
     /// <summary>Whether the article is gone everywhere.</summary>
     public bool IsComplete => Targets.All(target => target.State == RemovalTarget.Done);
 
-    /// <summary>The messages that had left with the article; null without Audience, or while it is down.</summary>
+    /// <summary>The messages that had left with the article; absent without Audience, or while it is down.</summary>
     public SentCount? Sent { get; init; }
 
     /// <summary>The places, in the order in which a kill reaches them.</summary>

@@ -1,8 +1,10 @@
 namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A store or process that must no longer serve a killed article.</summary>
-/// <param name="Service">The service.</param>
-/// <param name="Process">The process; null for a store that all processes of the service share.</param>
+/// <param name="Service">
+/// Name of the service or outside system that had the article, such as a gateway or the CDN.
+/// </param>
+/// <param name="Process">The process; absent for a store that all processes of the service share.</param>
 /// <param name="State"><c>done</c>; <c>waiting</c> for its receipt; or <c>down</c>, because it does not report.</param>
 /// <param name="RemovedAt">Time at which it removed the article; for a lost process, the latest possible.</param>
 /// <param name="LastSeen">Time of the last report of the process.</param>

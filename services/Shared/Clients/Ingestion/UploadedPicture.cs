@@ -4,8 +4,8 @@ namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A stored picture.</summary>
 /// <param name="Id">Its id, for <c>pictures[].mediaId</c> of an article.</param>
-/// <param name="Width">Width of the master in pixels.</param>
-/// <param name="Height">Height of the master in pixels.</param>
+/// <param name="Width">Width of the stored full-size picture in pixels.</param>
+/// <param name="Height">Height of the stored full-size picture in pixels.</param>
 /// <param name="Focus">The focal point, which crops keep.</param>
 public sealed record UploadedPicture(string Id, int Width, int Height, FocalPoint Focus)
 {

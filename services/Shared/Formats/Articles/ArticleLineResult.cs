@@ -5,13 +5,13 @@ namespace Broadsheet.Formats.Articles;
 /// <param name="Status">202 if the article is accepted, else the HTTP status of the problem.</param>
 public sealed record ArticleLineResult(int Line, int Status)
 {
-    /// <summary>Id of the article.</summary>
+    /// <summary>Names the article in <c>/api/articles/{id}</c>; absent if the line is rejected.</summary>
     public string? Id { get; init; }
 
-    /// <summary>Permanent address that redirects to the article's page.</summary>
+    /// <summary>Permanent URL that redirects to the article's page.</summary>
     public string? Page { get; init; }
 
-    /// <summary>The problem and its remedy; null if the article is accepted.</summary>
+    /// <summary>The problem and its remedy; absent if the article is accepted.</summary>
     public string? Detail { get; init; }
 
     /// <summary>Fields of the stored article that the line leaves out, and which it empties.</summary>
@@ -20,7 +20,7 @@ public sealed record ArticleLineResult(int Line, int Status)
     /// <summary>Effects of the line that its sender may not expect.</summary>
     public string? Notice { get; init; }
 
-    /// <summary><c>review</c> or <c>rejected</c> if the article is not published; otherwise null.</summary>
+    /// <summary><c>review</c> or <c>rejected</c> if the article is not published; otherwise absent.</summary>
     public string? State { get; init; }
 
     /// <summary>Content that was removed or changed, one sentence each.</summary>

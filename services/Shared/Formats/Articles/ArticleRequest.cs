@@ -5,7 +5,10 @@ using Broadsheet.Formats.Text;
 
 namespace Broadsheet.Formats.Articles;
 
-/// <summary>An article as a client sends it. A headline is required, and a body, a picture or a video.</summary>
+/// <summary>
+/// An article as a client sends it. It needs a headline and one of a body, a standfirst, a picture, a video or
+/// <c>source.address</c>. A value beyond its limit is truncated, unless its description says that it is rejected.
+/// </summary>
 public sealed record ArticleRequest
 {
     // Release 0.3 ignored these, so it accepted articles with any value in them.
@@ -23,62 +26,85 @@ public sealed record ArticleRequest
     ];
 
     /// <summary>
-    /// The client's identifier of the article. Sending the same guid again corrects the article.
+    /// The client's identifier of the article. Sending the same guid again replaces the article. Without it,
+    /// <c>source.address</c> or else headline and text identify the article.
     /// </summary>
     public string? Guid { get; init; }
 
-    /// <summary>The title that readers see.</summary>
+    /// <summary>The title that readers see, as plain text. More than 500 characters are rejected.</summary>
     public string? Headline { get; init; }
 
-    /// <summary>The words of its URL, which then stay when the headline changes; the headline's if left out.</summary>
+    /// <summary>
+    /// The words of its URL, which then stay when the headline changes; at most 80 characters. By default they come
+    /// from the headline.
+    /// </summary>
     [JsonConverter(typeof(SlugConverter))]
     public string? Slug { get; init; }
 
     /// <summary>
-    /// URLs that redirect to the article, such as <c>/2023/05/04/slug/</c> and <c>/?p=11</c>. They stay if left out.
+    /// Up to 100 URLs that redirect to the article, such as <c>/2023/05/04/slug/</c> and <c>/?p=11</c>. They stay if
+    /// left out.
     /// </summary>
     public IReadOnlyList<string>? FormerUrls { get; init; }
 
-    /// <summary>The sentence or two under the headline.</summary>
+    /// <summary>The summary below the headline; at most 2,000 characters.</summary>
     public string? Standfirst { get; init; }
 
-    /// <summary>Section path as one text (<c>News / Politics</c>) or a list of names.</summary>
+    /// <summary>
+    /// The section as one text (<c>News / Politics</c>) or a list of names, each of at most 80 characters; by default
+    /// News. More than 5 levels are rejected.
+    /// </summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Section { get; init; }
 
-    /// <summary>Language as a BCP 47 tag; guessed from the text if left out.</summary>
+    /// <summary>
+    /// A BCP 47 tag, which selects the edition. If left out, it is detected from the text, or else <c>und</c>.
+    /// </summary>
     public string? Language { get; init; }
 
-    /// <summary>Authors' names, without "By".</summary>
+    /// <summary>Up to 20 authors' names of 300 characters each, without "By".</summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Bylines { get; init; }
 
-    /// <summary>Place that the article was reported from.</summary>
+    /// <summary>Place that the article was reported from; at most 300 characters.</summary>
     public string? Dateline { get; init; }
 
-    /// <summary>The text as HTML; elements outside the supported subset are removed.</summary>
+    /// <summary>
+    /// The text as HTML or plain text. Elements outside the supported subset are removed. More than 1,000,000
+    /// characters are rejected.
+    /// </summary>
     public string? Body { get; init; }
 
-    /// <summary>Pictures, the lead picture first.</summary>
+    /// <summary>
+    /// Pictures, the lead picture first. By default 100 are kept, counting those in the body and video stills.
+    /// </summary>
     public IReadOnlyList<Picture>? Pictures { get; init; }
 
-    /// <summary>Videos, the lead video first.</summary>
+    /// <summary>Up to 20 videos, the lead video first.</summary>
     public IReadOnlyList<Video>? Videos { get; init; }
 
-    /// <summary>Audio files, the main one first. It is the episode in the podcast feed.</summary>
+    /// <summary>Up to 20 audio files, the main one first. That one is the episode in the podcast feed.</summary>
     public IReadOnlyList<AudioFile>? Audio { get; init; }
 
-    /// <summary>Names of the article's topics.</summary>
+    /// <summary>Up to 50 names of topics, of 80 characters each.</summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Topics { get; init; }
 
-    /// <summary>Name of the story. Articles of one story, such as translations, link to each other.</summary>
+    /// <summary>
+    /// A name of at most 300 characters. Articles of one story, such as translations, link to each other.
+    /// </summary>
     public string? Story { get; init; }
 
-    /// <summary>Time of first publication (RFC 3339); now if left out. A coming time is an embargo.</summary>
+    /// <summary>
+    /// Time of first publication (RFC 3339); by default <see cref="Updated"/>, or else now. A future time is an
+    /// embargo, and one more than two days ahead is rejected.
+    /// </summary>
     public DateTimeOffset? FirstPublished { get; init; }
 
-    /// <summary>Time of the last change (RFC 3339). The newer of two copies counts.</summary>
+    /// <summary>
+    /// Time of the last change (RFC 3339); by default <see cref="FirstPublished"/>. The newer of two copies wins. A
+    /// time more than two days ahead is rejected.
+    /// </summary>
     public DateTimeOffset? Updated { get; init; }
 
     /// <summary>
@@ -88,7 +114,10 @@ public sealed record ArticleRequest
     [JsonConverter(typeof(EmbargoConverter))]
     public DateTimeOffset? Embargo { get; init; }
 
-    /// <summary>Urgency from 1 (a flash) to 9.</summary>
+    /// <summary>
+    /// From 1 to 9; other numbers are rejected. 1 is breaking news, shown above every page of its edition for up to six
+    /// hours.
+    /// </summary>
     public int? Urgency { get; init; }
 
     /// <summary><c>Opinion</c>, <c>Analysis</c> or <c>Live</c>; left out for a plain report.</summary>
@@ -97,13 +126,17 @@ public sealed record ArticleRequest
     /// <summary>Time at which the coverage of a live blog ended; it then gets no more posts.</summary>
     public DateTimeOffset? LiveEnded { get; init; }
 
-    /// <summary>Key points of the article, a sentence each, ten at most.</summary>
+    /// <summary>Up to 10 key points, each a sentence of at most 300 characters.</summary>
     public IReadOnlyList<string>? KeyPoints { get; init; }
 
-    /// <summary>The title for search engines and link previews; the headline if left out.</summary>
+    /// <summary>
+    /// The title for search engines and link previews, of at most 300 characters; by default the headline.
+    /// </summary>
     public string? MetaTitle { get; init; }
 
-    /// <summary>The description for search engines and link previews; the standfirst if left out.</summary>
+    /// <summary>
+    /// The description for search engines and link previews, of at most 500 characters; by default the standfirst.
+    /// </summary>
     public string? MetaDescription { get; init; }
 
     /// <summary>An uploaded picture for link previews, by its <c>mediaId</c>; the lead picture if left out.</summary>
@@ -122,7 +155,9 @@ public sealed record ArticleRequest
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? RestrictedTo { get; init; }
 
-    /// <summary>Name of the sponsor who paid for the article. Pages, feeds and mail then label it.</summary>
+    /// <summary>
+    /// Name of the sponsor who paid for the article; at most 120 characters. Pages, feeds and mail then label it.
+    /// </summary>
     public string? SponsoredBy { get; init; }
 
     /// <summary>The key of one of the theme's templates. An unknown one gives the default.</summary>
@@ -134,10 +169,10 @@ public sealed record ArticleRequest
     /// <summary>The article that this one translates, and the version that it follows.</summary>
     public OriginalLink? TranslationOf { get; init; }
 
-    /// <summary>Source of the article; the site itself if left out.</summary>
+    /// <summary>The publication or agency that the article comes from; by default the site itself.</summary>
     public SourceRequest? Source { get; init; }
 
-    /// <summary><c>Published</c>, or <c>Withdrawn</c> to remove the article from the site.</summary>
+    /// <summary><c>Published</c> (the default), or <c>Withdrawn</c> to remove the article from the site.</summary>
     public ArticleStatus Status { get; init; }
 
     /// <summary>
@@ -145,10 +180,12 @@ public sealed record ArticleRequest
     /// </summary>
     public IReadOnlyList<NoteRequest>? Notes { get; init; }
 
-    /// <summary>The reason for this version, for the desk; readers do not see it.</summary>
+    /// <summary>
+    /// The reason for this version, which only editors see. More than 10,000 characters are rejected.
+    /// </summary>
     public string? Note { get; init; }
 
-    /// <summary>Members that an article does not have, such as a misspelt one.</summary>
+    /// <summary>Fields that an article does not have, such as a misspelt one.</summary>
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; init; }
 

@@ -8,7 +8,7 @@ public sealed record NoteRequest
     /// <summary><c>Correction</c>, <c>Clarification</c>, <c>Update</c> or <c>Retraction</c>.</summary>
     public ArticleNoteKind Kind { get; init; }
 
-    /// <summary>The change, in sentences for readers; plain text.</summary>
+    /// <summary>The change, in sentences for readers; plain text, truncated to 2,000 characters.</summary>
     public string? Text { get; init; }
 
     /// <summary>Language of the text as a BCP 47 tag; that of the article if left out.</summary>
