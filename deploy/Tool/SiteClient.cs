@@ -32,8 +32,9 @@ internal sealed class SiteClient : IDisposable
         if (access.IsVerified)
             handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, _) => true;
 #pragma warning restore CA5359
+        Retries = new RetryHandler(handler);
         // No time limit, because a part of a backup can take long. The gateway closes connections that are idle.
-        Http = new HttpClient(handler) { BaseAddress = address, Timeout = Timeout.InfiniteTimeSpan };
+        Http = new HttpClient(Retries) { BaseAddress = address, Timeout = Timeout.InfiniteTimeSpan };
         if (access.Key?.Trim() is { } key)
             Http.DefaultRequestHeaders.Authorization = key.All(letter => letter is >= ' ' and <= '~')
                 ? new AuthenticationHeaderValue("Bearer", key)
@@ -50,6 +51,8 @@ internal sealed class SiteClient : IDisposable
     public bool IsInternal => Access.Token is not null;
 
     public HttpClient Http { get; }
+
+    public RetryHandler Retries { get; }
 
     private string StoppedMessage =>
         $"The site with the data folder {Access.DataFolder} is not running. "
@@ -97,7 +100,10 @@ internal sealed class SiteClient : IDisposable
                 Access.IsStopped
                     ? StoppedMessage
                     : $"{Address} does not answer ({exception.Message}). Start the site, or give its URL with --to URL."
-            );
+            )
+            {
+                IsUnreachable = true,
+            };
         }
         if (response.IsSuccessStatusCode)
             return response;

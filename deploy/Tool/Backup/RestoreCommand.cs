@@ -47,7 +47,10 @@ internal static class RestoreCommand
             Only,
             Generation,
             PublicationFolder,
-        }.WithAction(RestoreAsync);
+        }.WithAction(
+            (site, parsed, cancellation) =>
+                RestoreRetry.RunAsync(site, RestoreRetry.Pauses, () => RestoreAsync(site, parsed, cancellation))
+        );
 
     private static async Task<int> RestoreAsync(SiteClient site, ParseResult parsed, CancellationToken cancellation)
     {
@@ -234,7 +237,7 @@ internal static class RestoreCommand
                     : null
             );
         }
-        catch (CommandException exception)
+        catch (CommandException exception) when (!exception.IsUnreachable)
         {
             return (
                 false,
