@@ -60,6 +60,9 @@ internal static class ExportCommand
                 }
                 progress.Clear();
                 await Console.Error.WriteLineAsync($"{Output.Count(count, "article")} exported.");
+                // Without a file, the articles themselves are the JSON on the standard output.
+                if (parsed.GetValue(GlobalOptions.Json) && parsed.GetValue(file) is not null)
+                    Output.WriteAsJson(new { articles = count });
                 return 0;
             }
         );

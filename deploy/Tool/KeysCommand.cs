@@ -15,17 +15,30 @@ internal static class KeysCommand
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
+    // They tell a further scope from the key's name. The site checks the scopes, because a later release may have more.
+    private static readonly string[] KnownScopes =
+    [
+        "read",
+        "write",
+        "kill",
+        "operate",
+        "members",
+        "subscribers",
+        "comments",
+    ];
+
     public static Command Create()
     {
         var name = new Argument<string>("NAME") { Description = "Who or what uses the key" };
         var id = new Argument<string>("ID") { Description = "Id of the key, from broadsheet keys list" };
         var scopes = new Option<string[]>("--scope")
         {
-            Description =
-                "Scope of the key: read, write, kill, operate, members, subscribers or comments; by default all",
+            Description = $"Scope of the key: {string.Join(", ", KnownScopes)}; by default all",
+            HelpName = "scope",
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
+        scopes.CompletionSources.Add(KnownScopes);
         var sections = new Option<string[]>("--section")
         {
             Description = "Limit the key to a section and its subsections, like news/local; by default all",
@@ -66,9 +79,13 @@ internal static class KeysCommand
                     );
                     var key = await site.PostAsync("/api/keys", body, cancellation);
                     if (parsed.GetValue(GlobalOptions.Json))
+                    {
                         Output.WriteJson(key);
-                    else
-                        Console.WriteLine(key["key"]);
+                        return 0;
+                    }
+                    Console.WriteLine(key["key"]);
+                    // Scripts read the key from the standard output.
+                    await Console.Error.WriteLineAsync(DescribeRights(key));
                     return 0;
                 }
             ),
@@ -76,7 +93,10 @@ internal static class KeysCommand
                 async (site, parsed, cancellation) =>
                 {
                     await site.DeleteAsync($"/api/keys/{Uri.EscapeDataString(parsed.GetValue(id)!)}", cancellation);
-                    Console.WriteLine("The key was removed.");
+                    if (parsed.GetValue(GlobalOptions.Json))
+                        Output.WriteAsJson(new { removed = parsed.GetValue(id) });
+                    else
+                        Console.WriteLine("The key was removed.");
                     return 0;
                 }
             ),
@@ -90,18 +110,30 @@ internal static class KeysCommand
             Output.WriteJson(keys);
         else
             foreach (var key in keys)
-                Console.WriteLine(
-                    $"{key!["id"], -14}{key["label"] ?? "(no name)", -40} "
-                        + $"{string.Join(' ', key["scopes"]!.AsArray()), -28}"
-                        + (key["sections"] is JsonArray sections ? $"in {string.Join(", ", sections)}  " : "")
-                        + (key["policy"] is { } policy ? $"{policy}  " : "")
-                        + (key["profile"] is { } profile ? $"profile {profile}  " : "")
-                        + (
-                            key["lastUsed"] is { } used
-                                ? $"last used {Output.FormatTime(used.GetValue<DateTimeOffset>())}"
-                                : ""
-                        )
-                );
+                Console.WriteLine(FormatRow(key!));
         return 0;
+    }
+
+    private static string DescribeRights(JsonNode key)
+    {
+        var scopes = key["scopes"] is JsonArray given ? string.Join(", ", given) : "all";
+        var sections = key["sections"] is JsonArray limited ? string.Join(", ", limited) : "all";
+        return $"Created the key “{key["label"]}” with the id {key["id"]}. Scopes: {scopes}. Sections: {sections}.";
+    }
+
+    private static string FormatRow(JsonNode key)
+    {
+        var label = key["label"] ?? "(no name)";
+        var scopes = string.Join(' ', key["scopes"]!.AsArray());
+        List<string> columns = [$"{key["id"], -13} {label, -40} {scopes, -26}"];
+        if (key["sections"] is JsonArray sections)
+            columns.Add($"in {string.Join(", ", sections)}");
+        if (key["policy"] is { } policy)
+            columns.Add($"{policy}");
+        if (key["profile"] is { } profile)
+            columns.Add($"profile {profile}");
+        if (key["lastUsed"] is { } used)
+            columns.Add($"last used {Output.FormatTime(used.GetValue<DateTimeOffset>())}");
+        return string.Join("  ", columns);
     }
 }

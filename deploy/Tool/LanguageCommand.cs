@@ -24,7 +24,10 @@ internal static class LanguageCommand
             if (path == "" || Path.Exists(path))
                 throw new CommandException($"“{path}” is not a new file. Name another.");
             File.WriteAllBytes(path, LanguageFile.Write(TextLibrary.BuiltIn, language));
-            Console.WriteLine($"Wrote {path}. Translate it, then upload it under Settings, Translation files.");
+            if (parsed.GetValue(GlobalOptions.Json))
+                Output.WriteAsJson(new { files = new[] { path } });
+            else
+                Console.WriteLine($"Wrote {path}. Translate it, then upload it under Settings, Translation files.");
             return 0;
         });
     }
@@ -48,15 +51,23 @@ internal static class LanguageCommand
                 ? Require(LanguageFile.Read(File.ReadAllBytes(path)))
                 : new([]);
             var report = new LanguageCheck(language, pack).Report;
-            Print("missing", report.Missing);
-            Print("unknown", report.Unknown);
-            Print("error", report.Errors);
-            Console.WriteLine(
-                $"{Output.Count(report.Texts, "new text")}, {report.Missing.Count} missing, "
-                    + $"{report.Unknown.Count} unknown, {Output.Count(report.Errors.Count, "error")}."
-            );
+            if (parsed.GetValue(GlobalOptions.Json))
+                Output.WriteAsJson(report);
+            else
+                Print(report);
             return report.Errors.Count == 0 ? 0 : 1;
         });
+    }
+
+    private static void Print(LanguageReport report)
+    {
+        Print("missing", report.Missing);
+        Print("unknown", report.Unknown);
+        Print("error", report.Errors);
+        Console.WriteLine(
+            $"{Output.Count(report.Texts, "new text")}, {report.Missing.Count} missing, "
+                + $"{report.Unknown.Count} unknown, {Output.Count(report.Errors.Count, "error")}."
+        );
     }
 
     private static void Print(string kind, IEnumerable<string> lines)

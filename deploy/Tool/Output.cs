@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Tool;
 
@@ -10,6 +11,10 @@ internal static class Output
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     public static void WriteJson(JsonNode json) => Console.WriteLine(json.ToJsonString(Indented));
+
+    /// <summary>Writes an object with the field names of the API.</summary>
+    public static void WriteAsJson(object value) =>
+        WriteJson(JsonSerializer.SerializeToNode(value, JsonDefaults.Options)!);
 
     /// <summary>A number with its noun, which gets an s unless the number is 1.</summary>
     public static string Count(long number, string noun) =>

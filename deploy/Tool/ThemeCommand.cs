@@ -48,9 +48,10 @@ internal static class ThemeCommand
             files[ThemeManifest.FileName] = Encoding.UTF8.GetBytes(
                 manifest.ToJsonString(new(JsonDefaults.Options) { WriteIndented = true }) + "\n"
             );
-            foreach (var (name, content) in files)
-                Write(path, name, content);
-            Console.WriteLine($"See it with: broadsheet serve --samples --theme \"{path}\"");
+            var written = files.Select(file => Write(path, file.Key, file.Value)).ToList();
+            PrintFiles(parsed, written, "Wrote ");
+            if (!parsed.GetValue(GlobalOptions.Json))
+                Console.WriteLine($"See it with: broadsheet serve --samples --theme \"{path}\"");
             return 0;
         });
     }
@@ -76,7 +77,7 @@ internal static class ThemeCommand
             var paths = ShippedThemes.BuiltIn.Files.Keys.Where(ThemePaths.IsTemplate).ToList();
             if (parsed.GetValue(file) is not { } name)
             {
-                paths.ForEach(Console.WriteLine);
+                PrintFiles(parsed, paths, "");
                 return 0;
             }
             var stem = Path.GetFileNameWithoutExtension(name);
@@ -88,7 +89,8 @@ internal static class ThemeCommand
             var target = parsed.GetRequiredValue(folder);
             if (!File.Exists(Path.Combine(target, ThemeManifest.FileName)))
                 throw new CommandException($"“{target}” has no theme.json. Name the theme's folder after the file.");
-            Write(target, path, ShippedThemes.BuiltIn.Files[path]);
+            var written = Write(target, path, ShippedThemes.BuiltIn.Files[path]);
+            PrintFiles(parsed, [written], "Wrote ");
             return 0;
         });
     }
@@ -159,13 +161,21 @@ internal static class ThemeCommand
         );
     }
 
-    private static void Write(string folder, string name, byte[] content)
+    private static void PrintFiles(ParseResult parsed, List<string> files, string prefix)
+    {
+        if (parsed.GetValue(GlobalOptions.Json))
+            Output.WriteAsJson(new { files });
+        else
+            files.ForEach(file => Console.WriteLine(prefix + file));
+    }
+
+    private static string Write(string folder, string name, byte[] content)
     {
         var path = Path.Combine(folder, name);
         if (File.Exists(path))
             throw new CommandException($"{path} exists already. Move it away to get the built-in one.");
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllBytes(path, content);
-        Console.WriteLine($"Wrote {path}");
+        return path;
     }
 }

@@ -28,8 +28,9 @@ public abstract class KeyRightsTests(TestSite site)
     public async Task The_tool_creates_keys_with_and_without_limits()
     {
         Assert.Contains("operate", (await CommandLine.RunAsync(site, "keys", "add", "all", "--json")).Output);
-        var (_, key) = await CommandLine.RunAsync(site, "keys", "add", "local", "--section", "news/local", "ورزش");
-        var header = "Authorization: Bearer " + key.Trim();
+        var (_, output) = await CommandLine.RunAsync(site, "keys", "add", "local", "--section", "news/local", "ورزش");
+        Assert.Contains("Sections: news/local, ورزش.", output);
+        var header = "Authorization: Bearer " + output.Split('\n')[0].Trim();
         Assert.Equal(403, (await story.PostAsync(new { section = "News" }, header)).Status);
         Assert.Equal(202, (await story.PostAsync(new { section = "News / Local" }, header)).Status);
         Assert.Equal(200, (await story.SendAsync("PATCH", new { section = "ورزش" }, header)).Status);
