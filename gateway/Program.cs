@@ -2,18 +2,20 @@ using Broadsheet.Gateway;
 using Broadsheet.Gateway.Fast;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Site;
 
-if (CommandHelp.PrintIfRequested(args, GatewayService.About))
-    return 0;
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+var arguments = ServerArguments.Read(args);
+if (CommandHelp.Answer(arguments, GatewayService.About) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
     {
-        var builder = ProcessDefaults.CreateBuilder(args).AddDefaults("gateway").AddSite().RequireServiceToken();
+        var builder = ProcessDefaults
+            .CreateBuilder(arguments.Settings)
+            .AddDefaults("gateway")
+            .AddSite()
+            .RequireServiceToken();
         builder.UseInlineCompletions();
         GatewayService.Add(builder);
         builder.Services.AddHostedService(services => new MemoryTrimmer(

@@ -1,5 +1,6 @@
 using Broadsheet.AllInOne;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Rendering.Themes.Checks;
 using Broadsheet.Tool;
 
@@ -13,30 +14,24 @@ const string ServeHelp = """
       --Site:Address=URL   the public URL, if it differs from the one above
     """;
 
-var word = CommandHelp.FindUnknown(args.Where(argument => argument != "--samples"));
-if (word != "serve" && ToolCommands.IsCommand(word, args))
+var arguments = ServerArguments.Read(
+    args,
+    flags: ["--samples"],
+    aliases: new Dictionary<string, string> { ["--theme"] = "Rendering:ThemeFolder" }
+);
+if (ToolCommands.IsCommand(arguments.Words, args))
     return await ToolCommands.RunAsync(args, ThemeChecker.Check);
-if (args is ["--help" or "-h" or "-?"])
+
+var isServe = arguments.Words is [ToolCommands.Serve, ..];
+if (arguments.FindError(ToolCommands.ListNames()) is { } error)
+    return CommandHelp.Reject($"{error} See broadsheet --help.");
+if (arguments.Words is [_, var surplus, ..])
+    return CommandHelp.Reject($"Unexpected argument “{surplus.Split('=')[0]}”. See broadsheet serve --help.");
+if (arguments.AsksForHelp && !isServe)
     Console.WriteLine($"Broadsheet, a news platform.\n\n{ToolCommands.GetHelp()}");
-if (CommandHelp.PrintIfRequested(args, ServeHelp + "\n"))
+if (CommandHelp.PrintIfRequested(arguments, ServeHelp + "\n"))
     return 0;
 
-var settings = args.Where(argument => argument is not ("--samples" or "--no-samples")).ToList();
-if (word == "serve")
-    settings.RemoveAt(settings.IndexOf(word));
-if (settings is [.., "--theme"])
-{
-    Console.Error.WriteLine("--theme needs the theme's folder.");
-    return 2;
-}
-settings = settings.ConvertAll(setting =>
-    setting.Split('=')[0] == "--theme" ? "--Rendering:ThemeFolder" + setting["--theme".Length..] : setting
-);
-if (CommandHelp.RejectUnknown([.. settings], "broadsheet --help lists the commands."))
-    return 2;
-return HealthProbe.RunIfRequested([.. settings], SiteProcess.DefaultUrl)
-    ?? SiteProcess.Run(
-        settings,
-        hasSamples: !args.Contains("--no-samples") && (word != "serve" || args.Contains("--samples")),
-        SiteProcess.Modules
-    );
+var hasSamples = !arguments.Has(ServerArguments.NoSamples) && (!isServe || arguments.Has("--samples"));
+return HealthProbe.RunIfRequested([.. arguments.Settings], SiteProcess.DefaultUrl)
+    ?? SiteProcess.Run(arguments.Settings, hasSamples, SiteProcess.Modules);

@@ -3,16 +3,39 @@ using System.CommandLine.Help;
 using Broadsheet.Themes;
 using Broadsheet.Tool.Backup;
 using Broadsheet.Tool.Diagnosis;
+using Broadsheet.Tool.Parsing;
 
 namespace Broadsheet.Tool;
 
 /// <summary>The commands of <c>broadsheet</c>. The programs that accept articles also offer its import.</summary>
 public static class ToolCommands
 {
+    /// <summary>The command that runs the site.</summary>
+    public const string Serve = "serve";
+
+    /// <summary>The names of the commands, with <c>serve</c>.</summary>
+    public static IReadOnlyList<string> ListNames() => [.. CreateRoot().Subcommands.Select(command => command.Name)];
+
+    /// <summary>The first word that names a command, or null. Values of the command's options may precede it.</summary>
+    public static string? FindName(IReadOnlyList<string> words) =>
+        words.FirstOrDefault(word => ListNames().Contains(word));
+
     /// <summary>Runs the command that the arguments name, and returns its exit code.</summary>
-    public static async Task<int> RunAsync(string[] args, Func<ThemePackage, ThemeReport>? checkTheme = null)
+    public static Task<int> RunAsync(string[] args, Func<ThemePackage, ThemeReport>? checkTheme = null) =>
+        RunAsync(CreateRoot(checkTheme), args, new InvocationConfiguration());
+
+    internal static async Task<int> RunAsync(Command root, string[] args, InvocationConfiguration console)
     {
-        var parsed = CreateRoot(checkTheme).Parse(args);
+        ParseResult parsed;
+        try
+        {
+            parsed = CommandReader.Parse(root, args);
+        }
+        catch (CommandException exception)
+        {
+            await console.Error.WriteLineAsync(exception.Message);
+            return 2;
+        }
         // The help of "backup list" would also show the argument of "backup".
         foreach (
             var argument in parsed
@@ -20,16 +43,19 @@ public static class ToolCommands
                 .SelectMany(parent => parent.Arguments)
         )
             argument.Hidden = true;
-        var exitCode = await parsed.InvokeAsync();
+        var exitCode = await parsed.InvokeAsync(console);
         return parsed.Errors.Count > 0 ? 2 : exitCode;
     }
 
     /// <summary>Whether arguments are meant for a command, and not for the server.</summary>
-    /// <param name="word">The first argument that is no setting, or null.</param>
+    /// <param name="words">The arguments that are neither options nor settings.</param>
     /// <param name="args">All arguments.</param>
-    public static bool IsCommand(string? word, string[] args) =>
-        args.Any(argument => argument.Split('=')[0] is "--to" or "--key" or "--json")
-        || (word is not null && CreateRoot().Subcommands.Any(command => command.Name == word));
+    public static bool IsCommand(IReadOnlyList<string> words, string[] args)
+    {
+        if (FindName(words) is { } name)
+            return name != Serve;
+        return args.Any(argument => argument.Split('=')[0] is "--to" or "--key" or "--json");
+    }
 
     /// <summary>The list of commands and their common options.</summary>
     public static string GetHelp()
@@ -39,10 +65,10 @@ public static class ToolCommands
         return text.ToString().TrimEnd() + Environment.NewLine;
     }
 
-    private static Command CreateRoot(Func<ThemePackage, ThemeReport>? checkTheme = null)
+    internal static Command CreateRoot(Func<ThemePackage, ThemeReport>? checkTheme = null)
     {
         // The program broadsheet runs it before it gets here.
-        var serve = new Command("serve", "Run the site; see broadsheet serve --help")
+        var serve = new Command(Serve, "Run the site; see broadsheet serve --help")
         {
             TreatUnmatchedTokensAsErrors = false,
         };

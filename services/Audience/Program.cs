@@ -2,18 +2,16 @@ using Broadsheet.Api;
 using Broadsheet.Audience;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Site;
 
-if (CommandHelp.PrintIfRequested(args, AudienceService.About))
-    return 0;
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+var arguments = ServerArguments.Read(args);
+if (CommandHelp.Answer(arguments, AudienceService.About) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
         ProcessDefaults
-            .CreateBuilder(args)
+            .CreateBuilder(arguments.Settings)
             .AddDefaults("audience")
             .AddSite()
             .RequireServiceToken()

@@ -1,21 +1,19 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Ingestion;
 using Broadsheet.Site;
 using Broadsheet.Tool;
 
-if (args is ["import", ..])
+var arguments = ServerArguments.Read(args);
+if (ToolCommands.FindName(arguments.Words) == "import")
     return await ToolCommands.RunAsync(args);
-if (CommandHelp.PrintIfRequested(args, IngestionService.About))
-    return 0;
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+if (CommandHelp.Answer(arguments, IngestionService.About, "import") is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
         ProcessDefaults
-            .CreateBuilder(args)
+            .CreateBuilder(arguments.Settings)
             .AddDefaults("ingestion")
             .AddSite()
             .RequireServiceToken()

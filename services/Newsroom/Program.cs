@@ -1,22 +1,20 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Newsroom;
 using Broadsheet.Newsroom.FirstRun;
 using Broadsheet.Site;
 using Broadsheet.Web;
 
-if (CommandHelp.PrintIfRequested(args, NewsroomService.About + LinkCommand.Help))
-    return 0;
-if (args is ["people", .. var command])
-    return await LinkCommand.RunAsync(command);
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+var arguments = ServerArguments.Read(args);
+if (CommandHelp.Answer(arguments, NewsroomService.About + LinkCommand.Help, LinkCommand.Name) is { } exitCode)
     return exitCode;
+if (arguments.Words is [LinkCommand.Name, ..])
+    return await LinkCommand.RunAsync(arguments);
 return Startup.Run(
     () =>
         ProcessDefaults
-            .CreateBuilder(args)
+            .CreateBuilder(arguments.Settings)
             .AddDefaults("newsroom")
             .AddSite()
             .RequireServiceToken()

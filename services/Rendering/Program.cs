@@ -1,18 +1,16 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Rendering;
 using Broadsheet.Site;
 
-if (CommandHelp.PrintIfRequested(args, RenderingService.About))
-    return 0;
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+var arguments = ServerArguments.Read(args);
+if (CommandHelp.Answer(arguments, RenderingService.About) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
         ProcessDefaults
-            .CreateBuilder(args)
+            .CreateBuilder(arguments.Settings)
             .AddDefaults("rendering")
             .AddSite()
             .RequireServiceToken()

@@ -1,18 +1,16 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Search;
 using Broadsheet.Site;
 
-if (CommandHelp.PrintIfRequested(args, SearchService.About))
-    return 0;
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+var arguments = ServerArguments.Read(args);
+if (CommandHelp.Answer(arguments, SearchService.About) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
         ProcessDefaults
-            .CreateBuilder(args)
+            .CreateBuilder(arguments.Settings)
             .AddDefaults("search")
             .AddSite()
             .RequireServiceToken()

@@ -1,17 +1,15 @@
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Transcoder;
 
-if (CommandHelp.PrintIfRequested(args, TranscoderService.About))
-    return 0;
-if (CommandHelp.RejectUnknown(args))
-    return 2;
-if (HealthProbe.RunIfRequested(args) is { } exitCode)
+var arguments = ServerArguments.Read(args);
+if (CommandHelp.Answer(arguments, TranscoderService.About) is { } exitCode)
     return exitCode;
 return Startup.Run(
     () =>
         ProcessDefaults
-            .CreateBuilder(args)
+            .CreateBuilder(arguments.Settings)
             .AddDefaults("transcoder")
             .RequireServiceToken()
             .AddModules(new TranscoderService()),

@@ -29,6 +29,36 @@ public sealed class ProgramCommandTests
     }
 
     [Theory]
+    [InlineData("deploy/AllInOne", "stauts", "Did you mean “status”?")]
+    [InlineData("deploy/AllInOne", "--verbose status", "Unknown option “--verbose”")]
+    [InlineData("deploy/AllInOne", "serve --Dta here", "Did you mean “--Data”?")]
+    [InlineData("deploy/AllInOne", "serve here", "Unexpected argument “here”")]
+    [InlineData("deploy/AllInOne", "backup --list", "Did you mean “list”?")]
+    [InlineData("services/Audience", "--port=1", "Unknown option “--port”")]
+    [InlineData("services/Transcoder", "--port 1", "Unknown option “--port”")]
+    [InlineData("services/Newsroom", "people recover --all", "Unknown option “--all”")]
+    [InlineData("services/Newsroom", "people recovre a@example.org", "Did you mean “recover”?")]
+    public async Task A_wrong_command_line_writes_no_file(string project, string line, string expected)
+    {
+        var (exitCode, error) = await RunAsync(project, line.Split(' '));
+        Assert.Equal(2, exitCode);
+        Assert.Contains(expected, error);
+        Assert.Empty(Directory.GetFileSystemEntries(folder));
+    }
+
+    [Theory]
+    [InlineData("deploy/AllInOne", "help")]
+    [InlineData("deploy/AllInOne", "help keys")]
+    [InlineData("deploy/AllInOne", "serve help")]
+    [InlineData("services/Ingestion", "help import")]
+    [InlineData("services/Newsroom", "people help")]
+    public async Task Help_starts_no_server(string project, string line)
+    {
+        Assert.Equal((0, ""), await RunAsync(project, line.Split(' ')));
+        Assert.Empty(Directory.GetFileSystemEntries(folder));
+    }
+
+    [Theory]
     [InlineData("deploy/AllInOne")]
     [InlineData("services/Ingestion")]
     public async Task Import_sends_files_to_a_running_site(string project)
@@ -67,6 +97,7 @@ public sealed class ProgramCommandTests
         try
         {
             using var timeout = new CancellationTokenSource(TestSite.DefaultTimeout);
+            await process.StandardOutput.ReadToEndAsync(timeout.Token);
             await process.WaitForExitAsync(timeout.Token);
             return (process.ExitCode, await process.StandardError.ReadToEndAsync());
         }

@@ -1,4 +1,5 @@
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Settings;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Management;
@@ -12,6 +13,8 @@ namespace Broadsheet.Newsroom.FirstRun;
 /// </summary>
 internal static class LinkCommand
 {
+    public const string Name = "people";
+
     public const string Help = """
 
 
@@ -19,14 +22,19 @@ internal static class LinkCommand
           people recover EMAIL   print a link with which somebody who is locked out sets a new password
         """;
 
-    /// <summary>Runs the arguments after <c>people</c>, and returns the exit code.</summary>
-    public static async Task<int> RunAsync(string[] args)
+    private static readonly string[] Subcommands = ["first-link", "recover"];
+
+    /// <summary>Runs a command line that begins with <c>people</c>, and returns the exit code.</summary>
+    public static async Task<int> RunAsync(ServerArguments arguments)
     {
+        string[] args = [.. arguments.Words.Skip(1)];
+        if (args is [var word, ..] && !Subcommands.Contains(word))
+            return await FailAsync(ServerArguments.DescribeUnknownCommand(word, Subcommands) + Help);
         if (args is not (["first-link"] or ["recover", _]))
             return await FailAsync("Give one of these commands:" + Help);
         try
         {
-            var builder = ProcessDefaults.CreateBuilder([]).AddDefaults("newsroom").AddSite();
+            var builder = ProcessDefaults.CreateBuilder(arguments.Settings).AddDefaults("newsroom").AddSite();
             var rejection = await StoreRegistration.FindRejectionAsync(builder.Configuration);
             if (rejection is not null)
                 return await FailAsync(rejection);

@@ -1,16 +1,17 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Settings;
 
 namespace Broadsheet.Hosting;
 
-/// <summary>The output of every process for <c>--help</c> and <c>--version</c>.</summary>
+/// <summary>The output of every process for <c>--help</c>, <c>--version</c> and a wrong command line.</summary>
 public static class CommandHelp
 {
-    private const string Settings = """
+    private const string CommonHelp = """
 
           --version       print the version
           --health[=ready|live|startup]   check the process that runs with these settings; exit code 0 if healthy
 
-        Settings are read from the environment or from --Name=value. docs/settings.md lists them all:
+        Settings are read from the environment, or from --Section:Name=value. docs/settings.md lists them all:
           ASPNETCORE_HTTP_PORTS          port to listen on
           ConnectionStrings__OpenSearch  https://user:password@host:9200/index; without it Search uses Lucene
           ConnectionStrings__RabbitMQ    amqp://user:password@host; without it events stay in this process
@@ -24,49 +25,38 @@ public static class CommandHelp
         """;
 
     /// <summary>
-    /// Prints the version if the arguments have <c>--version</c>, or <paramref name="about"/> and the common settings
-    /// if they have <c>--help</c>. Returns whether it printed anything; then the caller should end.
+    /// Answers a command line that must not start the server: a wrong one, or one that asks for the help, the version
+    /// or the health. Returns the exit code, or null if the program should go on.
     /// </summary>
-    public static bool PrintIfRequested(string[] args, string about)
+    /// <param name="arguments">The command line.</param>
+    /// <param name="about">The help of the program, without the common settings.</param>
+    /// <param name="commands">The commands that the program runs itself.</param>
+    public static int? Answer(ServerArguments arguments, string about, params IReadOnlyList<string> commands)
     {
-        if (args.Contains("--version"))
+        if (arguments.FindError(commands) is { } error)
+            return Reject($"{error} See --help. Commands such as status and backup belong to the program broadsheet.");
+        return PrintIfRequested(arguments, about) ? 0 : HealthProbe.RunIfRequested([.. arguments.Settings]);
+    }
+
+    /// <summary>
+    /// Prints the version, or <paramref name="about"/> and the common settings, if the arguments ask for it. Returns
+    /// whether it printed anything; then the caller should end.
+    /// </summary>
+    public static bool PrintIfRequested(ServerArguments arguments, string about)
+    {
+        if (arguments.AsksForVersion)
             Console.WriteLine($"Broadsheet {ProductVersion.Current}");
-        else if (args.Any(argument => argument is "--help" or "-h" or "-?"))
-            Console.WriteLine(about + Settings);
+        else if (arguments.AsksForHelp)
+            Console.WriteLine(about + CommonHelp);
         else
             return false;
         return true;
     }
 
-    /// <summary>
-    /// Prints an error if an argument is neither an option nor a setting. .NET would skip it and start the server.
-    /// Returns whether it printed anything; then the caller should end with exit code 2.
-    /// </summary>
-    public static bool RejectUnknown(
-        string[] args,
-        string advice = "Commands such as status and backup belong to the program broadsheet."
-    )
+    /// <summary>Prints what is wrong with a command line, and returns the exit code.</summary>
+    public static int Reject(string error)
     {
-        if (FindUnknown(args) is not { } unknown)
-            return false;
-        Console.Error.WriteLine($"Unknown command “{unknown}”. Give settings as --Name=value. {advice}");
-        return true;
-    }
-
-    /// <summary>
-    /// The first argument that is no setting, or null. .NET reads Name=value, --Name=value, /Name=value, --Name value
-    /// and /Name value.
-    /// </summary>
-    public static string? FindUnknown(IEnumerable<string> args)
-    {
-        var rest = new Queue<string>(args.Where(argument => argument is not ("--no-samples" or "--health" or "--")));
-        while (rest.TryDequeue(out var argument))
-        {
-            if (argument.Length == 0 || argument.Contains('=', StringComparison.Ordinal))
-                continue;
-            if (argument is not (['-', '-', ..] or ['/', ..]) || !rest.TryDequeue(out _))
-                return argument;
-        }
-        return null;
+        Console.Error.WriteLine(error);
+        return 2;
     }
 }

@@ -36,13 +36,31 @@ internal static partial class SettingsCheck
     {
         var configuration = services.GetRequiredService<IConfiguration>();
         var logger = services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(SettingsCheck));
+        var sections = services.GetServices<SettingsSection>().ToList();
         foreach (
-            var unknown in services
-                .GetServices<SettingsSection>()
+            var unknown in sections
                 .SelectMany(section => FindUnknown(configuration.GetSection(section.Name), section.Type))
                 .Except(ServiceOptions.Names.Select(name => $"Services:{name}"), StringComparer.OrdinalIgnoreCase)
+                .Concat(FindInMisspeltSections(configuration, sections.Select(section => section.Name)))
         )
             Log.Unknown(logger, SettingName.Format(configuration, unknown));
+    }
+
+    /// <summary>
+    /// Returns the keys on the command line whose section is nearly one of this process. A section that is unlike all
+    /// may be another service's.
+    /// </summary>
+    internal static IEnumerable<string> FindInMisspeltSections(IConfiguration configuration, IEnumerable<string> names)
+    {
+        string[] known = [.. names, "ConnectionStrings", "Logging", "Kestrel"];
+        return configuration
+            .GetChildren()
+            .Where(section => !known.Contains(section.Key, StringComparer.OrdinalIgnoreCase))
+            .Where(section => OptionSpelling.FindNearest(section.Key, known) is not null)
+            .SelectMany(section => section.GetChildren())
+            .SelectMany(setting => setting.AsEnumerable())
+            .Select(setting => setting.Key)
+            .Where(key => SettingName.Format(configuration, key).StartsWith("--", StringComparison.Ordinal));
     }
 
     /// <summary>Returns a sentence for each value of a section that cannot be read or is not allowed.</summary>
