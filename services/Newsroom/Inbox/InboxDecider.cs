@@ -62,7 +62,9 @@ internal sealed class InboxDecider(
             return new InboxOutcome(text[isProposal ? "inbox.ignored" : "inbox.rejected", item.Headline], "info");
         var outcome = await DescribeReleaseAsync(item, at, isPlan: isProposal || sent.Value.Plan is not null);
         // The API states the embargo in UTC, and the message already has it in the publication's zone.
-        var notice = sent.Value.Notice?.Replace($"It appears at {at:u}.", "", StringComparison.Ordinal);
+        var notice = ChangeNotice.Join(
+            sent.Value.ListNotices().Where(one => at is null || one.Code != ChangeNotice.Embargoed)
+        );
         return outcome with { Message = $"{outcome.Message} {notice}".Trim() };
     }
 

@@ -3,6 +3,9 @@ namespace Broadsheet.Contracts;
 /// <summary>The current version of an article, with the state that editors see.</summary>
 public sealed record ArticleState
 {
+    /// <summary>Names the article in <c>/api/articles/{id}</c>.</summary>
+    public string Id => Article.Id;
+
     /// <summary>The article, with version and path.</summary>
     public required Article Article { get; init; }
 
@@ -51,5 +54,12 @@ public sealed record ArticleState
     public IReadOnlyList<string>? Ignored { get; init; }
 
     /// <summary>Effects of the request that its sender may not expect.</summary>
-    public string? Notice { get; init; }
+    public string? Notice
+    {
+        get => ChangeNotice.Join(Notices);
+        init => Notices = ChangeNotice.Append(null, value);
+    }
+
+    /// <summary>The parts of <see cref="Notice"/>, one for each effect, with fields for programs.</summary>
+    public IReadOnlyList<ChangeNotice>? Notices { get; init; }
 }

@@ -13,14 +13,17 @@ public sealed record ChangeReport
     public string? Plan { get; init; }
 
     /// <summary>Effects that the sender may not expect, in sentences; null if there are none.</summary>
-    public string? Notice { get; init; }
+    public string? Notice
+    {
+        get => ChangeNotice.Join(Notices);
+        init => Notices = ChangeNotice.Append(null, value);
+    }
+
+    /// <summary>The parts of <see cref="Notice"/>, one for each effect, with fields for programs.</summary>
+    public IReadOnlyList<ChangeNotice>? Notices { get; init; }
 
     /// <summary>The ways in which the stored article differs from the sent one; null if there are none.</summary>
     public IReadOnlyList<string>? Changes { get; init; }
-
-    /// <summary>The notice about a plan that a change has stopped.</summary>
-    public static string DescribeStopped(string planId, DateTimeOffset time, string reason) =>
-        $"The plan {planId} for {time:u} is stopped. {reason}";
 
     /// <summary>Joins the notices that are not null; null if all are.</summary>
     public static string? JoinNotices(params IEnumerable<string?> notices) =>

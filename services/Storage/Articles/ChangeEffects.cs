@@ -65,7 +65,10 @@ internal static class ChangeEffects
         {
             Cleared = cleared.Count > 0 ? cleared : null,
             Plan = plan?.Id,
-            Notice = ChangeReport.JoinNotices(ListNotices(before, after, sent, plan, now)),
+            Notices = ChangeNotice.Append(
+                FindStoppedPlans(before, after).Select(DescribeStopped),
+                ListNotices(before, after, sent, plan, now)
+            ),
         };
     }
 
@@ -128,6 +131,13 @@ internal static class ChangeEffects
                 .Any()
         );
 
+    private static ChangeNotice DescribeStopped(PlannedChange plan) =>
+        new ChangeNotice($"The plan {plan.Id} for {plan.Time:u} is stopped. {plan.Problem}").WithCode(
+            ChangeNotice.PlanStopped,
+            ("plan", plan.Id),
+            ("time", $"{plan.Time:O}")
+        );
+
     private static IEnumerable<string> ListNotices(
         StoredArticle before,
         StoredArticle after,
@@ -140,8 +150,7 @@ internal static class ChangeEffects
             yield return $"The article is public, so readers keep its present text until {plan.Time:u}.";
         if (before.Plans.FirstOrDefault(old => old.Id == plan?.Id && old.Problem is null) is { } replaced)
             yield return $"This text replaces the one that was planned for {replaced.Time:u}.";
-        foreach (var stopped in FindStoppedPlans(before, after))
-            yield return ChangeReport.DescribeStopped(stopped.Id, stopped.Time, stopped.Problem!);
+
         if (sent.UnpublishAt <= now)
             yield return $"Its unpublishAt was {sent.UnpublishAt:u}, so readers do not get the article.";
         if (after.IsRecalled && !before.IsRecalled)

@@ -121,17 +121,14 @@ internal static class DeskRoutes
         var replacement = ChangeEffects.DescribeMissedReplacement(before, edit);
         before = ArticleSchedule.RemovePlan(before, edit.Replaces);
         var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now(), edit.MergesPlans);
+        var copies = DescribeCopies(records, before.Article, report.Plan is null ? after.Article : edit.Article, time);
+        var restrictions = RestrictionRules.Describe(before.Article, after.Article, edit.Article);
         return TypedResults.Ok(
             ToState(after, time.Now()) with
             {
                 Cleared = report.Cleared,
                 Plan = report.Plan,
-                Notice = ChangeReport.JoinNotices([
-                    report.Notice,
-                    replacement,
-                    DescribeCopies(records, before.Article, report.Plan is null ? after.Article : edit.Article, time),
-                    .. RestrictionRules.Describe(before.Article, after.Article, edit.Article),
-                ]),
+                Notices = ChangeNotice.Append([.. report.Notices ?? [], .. copies], [replacement, .. restrictions]),
             }
         );
     }
@@ -225,21 +222,26 @@ internal static class DeskRoutes
                 report.Plan is null ? next.Article : copy.Article,
                 time
             );
-            return report with { Notice = ChangeReport.JoinNotices(report.Notice, copies) };
+            return report with { Notices = ChangeNotice.Append([.. report.Notices ?? [], .. copies]) };
         }
     }
 
     // Names the other titles of an article that its new headline leaves behind.
-    private static string? DescribeCopies(SiteRecords records, Article before, Article after, TimeProvider time)
+    private static IReadOnlyList<ChangeNotice> DescribeCopies(
+        SiteRecords records,
+        Article before,
+        Article after,
+        TimeProvider time
+    )
     {
         var keepsTitle =
             after.Headline != before.Headline && after.MetaTitle is not null && after.MetaTitle == before.MetaTitle;
-        return ChangeReport.JoinNotices(
+        return ChangeNotice.Append(
             SlotHeadlines.DescribeChange(records, before, after, time.Now()),
             keepsTitle
                 ? "The title for search engines and link previews (metaTitle) has not changed. Check it too."
                 : null
-        );
+        ) ?? [];
     }
 
     private static async Task<IResult> ListPlansAsync(

@@ -24,7 +24,14 @@ internal sealed record AcceptedArticle(string Id, string Page, string Receipts)
     /// <summary>
     /// The reason why readers may not see the sent article, or not all of its pictures; absent if they will.
     /// </summary>
-    public string? Notice { get; init; }
+    public string? Notice
+    {
+        get => ChangeNotice.Join(Notices);
+        init => Notices = ChangeNotice.Append(null, value);
+    }
+
+    /// <summary>The parts of <see cref="Notice"/>, one for each effect, with fields for programs.</summary>
+    public IReadOnlyList<ChangeNotice>? Notices { get; init; }
 
     /// <summary>
     /// Id of the scheduled change that the text becomes, if it is under embargo and the article is public.
@@ -49,7 +56,7 @@ internal sealed record AcceptedArticle(string Id, string Page, string Receipts)
             Changes = changes is [] ? null : changes,
             State = review?.State,
             Review = ReviewReport.Create(review),
-            Notice = review is null ? Notice : ReviewReport.Describe(review),
+            Notices = review is null ? Notices : [new(ReviewReport.Describe(review))],
             Plan = review is null ? Plan : null,
         };
     }

@@ -70,7 +70,7 @@ internal sealed class ArticlePreviewer(
                                     article.Origin?.Sections,
                                     cancellation
                                 ),
-                            Notice = ChangeReport.JoinNotices(isLate ? Unchecked : report.Notice, pictures.Notice),
+                            Notices = ChangeNotice.Append(isLate ? [new(Unchecked)] : report.Notices, pictures.Notice),
                         };
                     }));
         }

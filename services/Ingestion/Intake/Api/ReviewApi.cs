@@ -151,7 +151,7 @@ internal static class ReviewApi
                 $"/api/articles/{id}",
                 ArticlesApi.ToAcceptedArticle(id, site.Value) with
                 {
-                    Notice = report.Value.Notice,
+                    Notices = report.Value.Notices,
                     Plan = report.Value.Plan,
                 }
             )

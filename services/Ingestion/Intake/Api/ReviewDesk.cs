@@ -148,11 +148,13 @@ internal sealed partial class ReviewDesk(
             CancellationToken.None
         );
         Log.Decided(logger, by, ReviewItem.Released, id);
-        var embargo = pending.Article.Embargo > now ? $"It appears at {pending.Article.Embargo:u}." : null;
-        return report with
-        {
-            Notice = ChangeReport.JoinNotices([embargo, report.Notice, .. pending.Changes.Except(sent.Changes)]),
-        };
+        List<ChangeNotice> notices = [.. report.Notices ?? []];
+        if (pending.Article.Embargo is { } end && end > now)
+            notices.Insert(
+                0,
+                new ChangeNotice($"It appears at {end:u}.").WithCode(ChangeNotice.Embargoed, ("time", $"{end:O}"))
+            );
+        return report with { Notices = ChangeNotice.Append(notices, pending.Changes.Except(sent.Changes)) };
     }
 
     /// <summary>Rejects an item. A live version of its article stays as it is. Null on success.</summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -85,8 +86,16 @@ internal sealed class DraftPublisher(
         var sent = await SendAsync(draft, check, order, time);
         if (sent.Ok)
         {
-            var notice = await fronts.FinishAsync(check.ArticleId, order.FrontHeadlines ?? [], sent.Value.Notice);
-            sent = sent.Value with { Notice = ChangeReport.JoinNotices(notice, await poster.FinishAsync()) };
+            var notices = await fronts.FinishAsync(
+                check.ArticleId,
+                order.FrontHeadlines ?? [],
+                sent.Value.ListNotices()
+            );
+            sent = sent.Value with
+            {
+                Notice = null,
+                Notices = ChangeNotice.Append(notices, await poster.FinishAsync()),
+            };
         }
         var recorded = sent.Ok ? await RecordAsync(draft, check, sent.Value, time) : sent.Problem;
         if (order.Newsletter is not { } newsletter || recorded.Value is not { } report)
@@ -183,7 +192,7 @@ internal sealed class DraftPublisher(
     {
         var before = check.Current;
         var (articleId, planId) = (before?.Id ?? response.Id!, response.Plan);
-        var notice = await RewordAsync(response.Notice, draft);
+        var notice = ChangeReport.JoinNotices(response.ListNotices().Select(one => Describe(one, draft)));
         if (draft.Origin?.ProposalId is { } proposal)
             notice = ChangeReport.JoinNotices([notice, await DropProposalAsync(articleId, proposal)]);
         var read = await api.Articles.FindWithContentAsync(articleId).OrNullIfUnavailableAsync();
@@ -269,22 +278,14 @@ internal sealed class DraftPublisher(
     }
 
     // The API names a stopped plan by its id. The draft's own needs no word, because the draft replaces it.
-    private async Task<string?> RewordAsync(string? notice, Draft draft)
+    private string? Describe(ChangeNotice notice, Draft draft)
     {
-        if (notice is null || draft.ArticleId is null)
-            return notice;
-        if (await api.Articles.ListPlansAsync(draft.ArticleId).OrNullIfUnavailableAsync() is not { } plans)
-            return notice;
-        return plans
-            .Where(plan => plan.Problem is not null)
-            .Aggregate(notice, (words, plan) =>
-                words.Replace(
-                    ChangeReport.DescribeStopped(plan.Id, plan.Time, plan.Problem!),
-                    plan.Id == draft.Origin?.PlanId ? "" : text["publish.stopped", text.FormatTime(plan.Time)],
-                    StringComparison.Ordinal
-                )
-            )
-            .Trim();
+        if (notice.Code != ChangeNotice.PlanStopped)
+            return notice.Detail;
+        if (notice.Arguments!["plan"] == draft.Origin?.PlanId)
+            return null;
+        var planned = DateTimeOffset.Parse(notice.Arguments["time"], CultureInfo.InvariantCulture);
+        return text["publish.stopped", text.FormatTime(planned)];
     }
 
     // A field in which others' changes were kept is outdated in the draft. Its old hash says so.

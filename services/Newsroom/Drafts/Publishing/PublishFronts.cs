@@ -43,7 +43,11 @@ internal sealed class PublishFronts(
     }
 
     /// <summary>Sends the headlines after the article has changed, and returns the API's notice for a person.</summary>
-    public async Task<string?> FinishAsync(string articleId, IReadOnlyList<FrontHeadline> headlines, string? notice)
+    public async Task<IReadOnlyList<ChangeNotice>?> FinishAsync(
+        string articleId,
+        IReadOnlyList<FrontHeadline> headlines,
+        IReadOnlyList<ChangeNotice> given
+    )
     {
         var notices = new List<string>();
         var confirmed = new List<FrontHeadline>();
@@ -64,14 +68,14 @@ internal sealed class PublishFronts(
             confirmed.Add(one);
             await audit.RecordAsync(actor, "front.changed", sent.Value.Path, FrontLinks.GetUrl(one.Front));
         }
-        foreach (var front in fronts)
-        {
-            var isConfirmed = front.All(found =>
-                confirmed.Exists(one => one.Front == front.Key && one.Replaces == found.Slot.Headline)
-            );
-            var words = isConfirmed ? "" : text["publish.frontOutdated", FrontLinks.GetName(front.Key, text)];
-            notice = notice?.Replace(SlotHeadlines.DescribeOutdated(front.Key), words, StringComparison.Ordinal);
-        }
-        return ChangeReport.JoinNotices([notice?.Trim(), .. notices]);
+        var outdated = given.Where(notice => notice.Code == ChangeNotice.FrontHeadlineOutdated).ToList();
+        var unconfirmed = outdated
+            .Select(notice => notice.Arguments!["front"])
+            .Where(front => !fronts[front].All(found => IsConfirmed(front, found.Slot.Headline)))
+            .Select(front => text["publish.frontOutdated", FrontLinks.GetName(front, text)]);
+        return ChangeNotice.Append(given.Except(outdated), [.. unconfirmed, .. notices]);
+
+        bool IsConfirmed(string front, string? headline) =>
+            confirmed.Exists(one => one.Front == front && one.Replaces == headline);
     }
 }

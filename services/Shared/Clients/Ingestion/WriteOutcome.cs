@@ -14,4 +14,10 @@ public sealed record WriteOutcome(
     string? Plan = null,
     string? Notice = null,
     IReadOnlyList<string>? Changes = null
-);
+)
+{
+    /// <summary>The parts of <see cref="Notice"/>; null from an earlier release.</summary>
+    public IReadOnlyList<ChangeNotice>? Notices { get; init; }
+
+    public IReadOnlyList<ChangeNotice> ListNotices() => Notices ?? ChangeNotice.Append(null, Notice) ?? [];
+}

@@ -50,16 +50,21 @@ public static class SlotHeadlines
     }
 
     /// <summary>The notice for the sender of a change that outdates such headlines; null if it outdates none.</summary>
-    public static string? DescribeChange(SiteRecords records, Article before, Article after, DateTimeOffset now) =>
-        ChangeReport.JoinNotices(
-            List(records, before.Id, now)
-                .Where(found => IsOutdated(found.Slot, after) && !IsOutdated(found.Slot, before))
-                .Select(found => DescribeOutdated(found.FrontId))
-                .Distinct()
-        );
+    public static IEnumerable<ChangeNotice> DescribeChange(
+        SiteRecords records,
+        Article before,
+        Article after,
+        DateTimeOffset now
+    ) =>
+        List(records, before.Id, now)
+            .Where(found => IsOutdated(found.Slot, after) && !IsOutdated(found.Slot, before))
+            .Select(found => found.FrontId)
+            .Distinct()
+            .Select(DescribeOutdated);
 
-    /// <summary>The part of that notice about one front.</summary>
-    public static string DescribeOutdated(string frontId) =>
-        $"The front at {FrontId.GetPath(frontId)} has its own headline for this article. "
-        + "That gives way to the article's until an editor confirms it.";
+    private static ChangeNotice DescribeOutdated(string frontId) =>
+        new ChangeNotice(
+            $"The front at {FrontId.GetPath(frontId)} has its own headline for this article. "
+                + "That gives way to the article's until an editor confirms it."
+        ).WithCode(ChangeNotice.FrontHeadlineOutdated, ("front", frontId));
 }
