@@ -5,9 +5,10 @@ namespace Broadsheet.Contracts;
 /// <summary>Carries a problem's code, arguments and field in a response (RFC 9457, section 3.2).</summary>
 public static class ProblemFields
 {
-    private const string Code = "code";
+    public const string Code = "code";
+    public const string Field = "field";
+
     private const string Arguments = "arguments";
-    private const string Field = "field";
 
     /// <summary>The fields of the response beside its detail and status.</summary>
     public static Dictionary<string, object?> ListFields(this Problem problem)
@@ -37,7 +38,8 @@ public static class ProblemFields
         };
     }
 
-    private static string? FindGeneralCode(int status) =>
+    /// <summary>The code that all problems with a status have, unless they name their own.</summary>
+    public static string? FindGeneralCode(int status) =>
         status switch
         {
             404 => "notFound",

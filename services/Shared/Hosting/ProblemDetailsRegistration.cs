@@ -1,22 +1,49 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Broadsheet.Hosting;
 
 /// <summary>
-/// Answers errors with problem details (RFC 9457). Each has a sentence that says what to do, also where the framework
+/// Answers errors with problem details (RFC 9457). Each has a code and a sentence that says what to do,
+/// also where the framework
 /// answers.
 /// </summary>
-internal static class ProblemDetailsRegistration
+internal static partial class ProblemDetailsRegistration
 {
     public static void AddProblems(this IServiceCollection services)
     {
         services.AddExceptionHandler<OutageHandler>();
         services.AddProblemDetails(options =>
-            options.CustomizeProblemDetails = context =>
-                context.ProblemDetails.Detail ??= Advice(context.ProblemDetails.Status)
+            options.CustomizeProblemDetails = context => Complete(context.ProblemDetails)
         );
     }
+
+    private static void Complete(ProblemDetails problem)
+    {
+        problem.Detail ??= Advice(problem.Status);
+        if (problem.Status is not { } status)
+            return;
+        problem.Extensions.TryAdd(ProblemFields.Code, ProblemFields.FindGeneralCode(status) ?? NameStatus(status));
+        if (
+            status < StatusCodes.Status500InternalServerError
+            && FieldPrefix().Match(problem.Detail ?? "") is { Success: true } prefix
+        )
+            problem.Extensions.TryAdd(ProblemFields.Field, prefix.Value);
+    }
+
+    private static string NameStatus(int status) =>
+        JsonNamingPolicy.CamelCase.ConvertName(
+            string.Concat(ReasonPhrases.GetReasonPhrase(status).Where(char.IsLetter))
+        );
+
+    // A problem with one field begins with its path and a colon: "pictures[0].alt: give at most…".
+    [GeneratedRegex(@"^([a-z][\w.\[\]]*|If-Match)(?=: )")]
+    private static partial Regex FieldPrefix();
 
     private static string? Advice(int? status) =>
         status switch
