@@ -16,7 +16,10 @@ internal static class CrossOriginPolicy
 
     /// <summary>The headers of such a response. With <c>*</c>, browsers hide it from a request with cookies.</summary>
     public static IReadOnlyList<KeyValuePair<string, StringValues>> Headers { get; } =
-    [new("Access-Control-Allow-Origin", "*"), new("Access-Control-Expose-Headers", "ETag, Retry-After")];
+    [
+        new("Access-Control-Allow-Origin", "*"),
+        new("Access-Control-Expose-Headers", "ETag, Retry-After, Link, Ignored-Fields"),
+    ];
 
     /// <summary>Whether a path, without a query, is open to other sites.</summary>
     public static bool IsOpen(string path)

@@ -40,7 +40,7 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
     {
         builder.AddValidatedOptions<AudienceOptions>("Audience");
         builder.AddDatabase(Name);
-        builder.AddApi();
+        builder.AddApi(Manifest.Service);
         StoredSiteRecords.AddCopy(builder, Name, needsRedirects: false);
         builder.AddReadiness("audience store", async (services, cancellation) =>
         {

@@ -1,3 +1,4 @@
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
@@ -78,6 +79,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddHostedService<StartBanner>();
         builder.Services.AddDocuments(Name, AuditEntry.Schema);
         builder.Services.AddScoped<AuditLog>();
+        builder.Services.AddIdempotency(Name);
         builder.AddDrafts();
         builder.AddDesk();
         builder.AddSettingsPages();

@@ -32,7 +32,7 @@ internal static class MemberDeliveries
 
     private static Delivery Create(Subscriber webhook, MembershipChange change, DateTimeOffset now)
     {
-        var message = new WebhookMessage(change.Type, change.Time, new { Id = change.MemberId, change.Tiers });
+        var message = new WebhookMessage(change.Type, change.Time, new WebhookMember(change.MemberId, change.Tiers));
         return new()
         {
             Id = $"{webhook.Id}/member_{change.Id}",

@@ -137,6 +137,21 @@ internal sealed class SubscriberStore(
         );
     }
 
+    /// <summary>A webhook's messages after a place, the newest first.</summary>
+    public async Task<List<Delivery>> ListDeliveriesAfterAsync(string id, TimePosition? after, int limit)
+    {
+        var query = new DocumentQuery<Delivery>(Delivery.BySubscriberId.Is(id), Delivery.ByBody.IsNot(null))
+        {
+            Limit = limit,
+        };
+        return await TimePosition
+            .ReadNewestAsync(deliveries, query, Delivery.ByCreated, Locate, after)
+            .Take(limit)
+            .ToListAsync();
+    }
+
+    public static TimePosition Locate(Delivery delivery) => new(delivery.Created, delivery.Id);
+
     /// <summary>Removes webhooks' messages that are older and not due.</summary>
     public Task RemoveOldDeliveriesAsync(DateTimeOffset before, CancellationToken cancellation) =>
         deliveries.RemoveAsync(

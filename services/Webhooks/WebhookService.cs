@@ -9,7 +9,8 @@ namespace Broadsheet.Webhooks;
 /// <summary>Manages webhooks, for the API and the operators' pages.</summary>
 internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
 {
-    private const int MaxMessages = 200;
+    public const int MaxMessages = 200;
+
     private const int MaxLabel = 100;
 
     public async Task<List<WebhookReport>> ListAsync(CancellationToken cancellation) =>
@@ -28,7 +29,11 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
             ).WithCode("notFound");
 
     /// <summary>Adds a webhook. Only this report has its secret.</summary>
-    public async Task<Result<WebhookReport>> AddAsync(WebhookSettings settings, CancellationToken cancellation)
+    public async Task<Result<WebhookReport>> AddAsync(
+        WebhookSettings settings,
+        CancellationToken cancellation,
+        string? id = null
+    )
     {
         if (WebAddress.Resolve(settings.Address) is not { } address)
             return new Problem("address: give the http or https address that takes the messages.")
@@ -40,7 +45,7 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
             );
         var webhook = new Subscriber
         {
-            Id = Guid.NewGuid().ToString("N"),
+            Id = id ?? Guid.NewGuid().ToString("N"),
             Address = address.AbsoluteUri,
             Secret = WebhookSecret.Create(),
             Created = time.Now(),
@@ -68,6 +73,24 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
         return (await store.ListDeliveriesAsync(id, MaxMessages, cancellation))
             .Select(WebhookMessageReport.Create)
             .ToList();
+    }
+
+    /// <summary>Reads one page of the log, and links to the next.</summary>
+    public async Task<Result<List<WebhookMessageReport>>> ListMessagesAsync(
+        string id,
+        PageQuery page,
+        CancellationToken cancellation
+    )
+    {
+        if ((await FindAsync(id, cancellation)).Problem is { } problem)
+            return problem;
+        var after = TimePosition.Parse(page.After);
+        if (after is null && page.After is not null)
+            return Paging.BadCursor;
+        var found = await store.ListDeliveriesAfterAsync(id, after, page.Limit + 1);
+        if (found.Count > page.Limit)
+            page.LinkTo(SubscriberStore.Locate(found[page.Limit - 1]).ToString());
+        return found.Take(page.Limit).Select(WebhookMessageReport.Create).ToList();
     }
 
     /// <summary>Sends messages again, and resumes a webhook that was paused.</summary>

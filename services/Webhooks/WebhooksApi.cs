@@ -1,5 +1,7 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
+using Broadsheet.Stores.Documents;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Webhooks;
@@ -9,14 +11,22 @@ internal static class WebhooksApi
 {
     public static void MapWebhooks(this RouteGroupBuilder api)
     {
-        api.MapGet("/webhooks", ListAsync).WithSummary("List the webhooks");
+        api.MapGet("/webhooks", ListAsync).Paged(new HostPaging()).WithSummary("List the webhooks");
         api.MapPost("/webhooks", AddAsync)
+            .ReturnsSecret()
             .Accepts<WebhookSettings>("application/json")
             .WithSummary("Add a webhook; only this response shows its secret")
             .ProducesProblem(400);
         api.MapDelete("/webhooks/{id}", RemoveAsync).WithSummary("Remove a webhook").ProducesProblem(404);
         api.MapGet("/webhooks/{id}/messages", ListMessagesAsync)
-            .WithSummary("List the latest deliveries of a webhook, with every attempt")
+            .Paged(
+                new StorePaging(WebhookService.MaxMessages, WebhookService.MaxMessages)
+                {
+                    HasNextField = false,
+                    AcceptsAnyLimit = true,
+                }
+            )
+            .WithSummary("List the deliveries of a webhook with every attempt, the newest first")
             .ProducesProblem(404);
         api.MapPost("/webhooks/{id}/replay", ReplayAsync)
             .Accepts<ReplayRequest>("application/json")
@@ -37,7 +47,11 @@ internal static class WebhooksApi
     {
         var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request, isContent: false);
         var added = settings.Ok
-            ? await webhooks.AddAsync(settings.Value, request.HttpContext.RequestAborted)
+            ? await webhooks.AddAsync(
+                settings.Value,
+                request.HttpContext.RequestAborted,
+                Idempotency.FindId(request.HttpContext)
+            )
             : settings.Problem;
         return added.Ok
             ? TypedResults.Created($"/api/webhooks/{added.Value.Id}", added.Value)
@@ -55,11 +69,12 @@ internal static class WebhooksApi
 
     private static async Task<Results<Ok<List<WebhookMessageReport>>, ProblemHttpResult>> ListMessagesAsync(
         string id,
+        PageQuery page,
         WebhookService webhooks,
         CancellationToken cancellation
     )
     {
-        var messages = await webhooks.ListMessagesAsync(id, cancellation);
+        var messages = await webhooks.ListMessagesAsync(id, page, cancellation);
         return messages.Ok ? TypedResults.Ok(messages.Value) : messages.Problem.ToHttpResult();
     }
 

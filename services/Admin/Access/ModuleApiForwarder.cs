@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
@@ -15,8 +16,23 @@ namespace Broadsheet.Admin.Access;
 /// </summary>
 internal static class ModuleApiForwarder
 {
-    private static readonly string[] RequestHeaders = ["If-Match", "If-None-Match", OnBehalfOf.NameHeader];
-    private static readonly string[] ResponseHeaders = ["Location", "Allow", "Retry-After", UnknownFields.Header];
+    private static readonly string[] RequestHeaders =
+    [
+        "If-Match",
+        "If-None-Match",
+        "Prefer",
+        Idempotency.Header,
+        OnBehalfOf.NameHeader,
+    ];
+    private static readonly string[] ResponseHeaders =
+    [
+        "Location",
+        "Allow",
+        "Retry-After",
+        "Preference-Applied",
+        Idempotency.ReplayHeader,
+        UnknownFields.Header,
+    ];
 
     public static void MapModuleApis(this IEndpointRouteBuilder routes)
     {
@@ -58,7 +74,7 @@ internal static class ModuleApiForwarder
         {
             var value = context.Request.Headers[name].ToString();
             // A client may send a name without encoding it, which no HTTP client passes on.
-            if (value.Length > 0)
+            if (context.Request.Headers.ContainsKey(name))
                 sent.Headers.TryAddWithoutValidation(name, Ascii.IsValid(value) ? value : Uri.EscapeDataString(value));
         }
     }

@@ -12,6 +12,7 @@ internal static class FailedApi
         api.MapGet("/failed", async (FailedMessageService failed, CancellationToken cancellation) =>
                 TypedResults.Ok(await failed.ListAsync(cancellation))
             )
+            .Paged(new HostPaging())
             .WithSummary("List failed messages, grouped by cause");
         api.MapGet("/failed/{id}", async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.FindAsync(id, cancellation))

@@ -1,5 +1,6 @@
 using Broadsheet.Admin.Access;
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Text;
@@ -15,8 +16,11 @@ internal static class KeysApi
         api.MapGet("/keys", async (ApiKeyService keys, CancellationToken cancellation) =>
                 TypedResults.Ok(await keys.ListAsync(cancellation))
             )
+            .Paged(new HostPaging())
             .WithSummary("List the API keys: when each was created and last used, without the keys themselves");
         api.MapPost("/keys", PostAsync)
+            .RunsAtMostOnce()
+            .ReturnsSecret()
             .Accepts<KeySettings>(isOptional: true, "application/json")
             .WithSummary("Create an API key; only this response shows it")
             .ProducesProblem(400)

@@ -26,6 +26,7 @@ internal static class StatusApi
         api.MapGet("/status/processes", async (ProcessRegistry processes, ProcessStateReader own) =>
                 TypedResults.Ok(await processes.ListAsync(own))
             )
+            .Paged(new HostPaging(Key: "process"))
             .WithSummary("List the processes of the site, with the progress of their rebuilds");
         api.MapGet("/status/settings", (IConfiguration configuration) =>
                 TypedResults.Ok(SettingsDump.Read(configuration))

@@ -1,6 +1,8 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Members;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Site.Members;
@@ -13,6 +15,12 @@ namespace Broadsheet.Audience.Api;
 /// <summary>Lets other systems give access, such as one for print subscriptions.</summary>
 internal static class MembersApi
 {
+    private static readonly StorePaging Pages = new(AudienceClient.PageSize, MaxLimit: 500) { AcceptsAnyLimit = true };
+
+    private static readonly PersonLookup Lookup = new(
+        "POST /api/members/search finds a member by e-mail address, and GET /api/members/{id} by id."
+    );
+
     public static void MapMembersApi(this IEndpointRouteBuilder routes)
     {
         var api = routes
@@ -20,15 +28,18 @@ internal static class MembersApi
             .RequireScope(KeyScope.Members)
             .ProducesProblem(404)
             .ProducesProblem(503);
-        api.MapGet("/members", async (string? tier, string? status, string? after, MemberDirectory members) =>
-                Respond(await members.ListAsync(new(null, tier, status, after)))
+        api.MapGet("/members", async (string? tier, string? status, PageQuery page, MemberDirectory members) =>
+                Respond(await members.ListAsync(new(null, tier, status, page.After), page.Limit))
             )
+            .Paged(Pages)
+            .WithMetadata(Lookup)
             .WithSummary("List members, the newest first, by tier or by the status paying, granted or free")
             .ProducesProblem(400);
         api.MapGet("/members/export", (MemberExport export, CancellationToken cancellation) =>
                 export.Respond(cancellation)
             )
             .Audit("members.exported")
+            .WithMetadata(Lookup)
             .WithSummary("Download all members as CSV, with their tiers and Stripe customers")
             .Produces<string>(200, "text/csv");
         api.MapPost("/members", (HttpRequest request, MemberDesk desk) =>
@@ -37,14 +48,15 @@ internal static class MembersApi
             .Accepts<MemberAddress>("application/json")
             .WithSummary("Find or create the account of an e-mail address; sends no mail")
             .ProducesProblem(400);
-        api.MapPost("/members/search", (HttpRequest request, MemberDirectory members) =>
-                HandleAsync(request, async (MemberAddress body) =>
-                    Result.Success(await members.SearchAsync(body.Email ?? ""))
-                )
+        api.MapPost("/members/search", (HttpRequest request, PageQuery page, MemberDirectory members) =>
+                HandleAsync(request, (MemberAddress body) => SearchAsync(body.Email ?? "", page, members))
             )
+            .Paged(Pages with { HasNextField = false })
+            .WithMetadata(new PersonLookup("Send the address in the body, as the field email."))
+            .ChangesNothing()
             .AllowDiskReserve()
             .Accepts<MemberAddress>("application/json")
-            .WithSummary("List the newest 50 members whose e-mail address contains a text")
+            .WithSummary("List the members whose e-mail address contains a text, the newest first")
             .ProducesProblem(400);
         api.MapGet("/members/{id}", async (string id, MemberDesk desk) => Respond(await desk.FindAsync(id)))
             .WithSummary("Read a member with the current grants and subscriptions");
@@ -69,6 +81,19 @@ internal static class MembersApi
             )
             .Audit("members.revoked")
             .WithSummary("Revoke a grant that the API has given");
+    }
+
+    private static async Task<Result<List<MemberReport>>> SearchAsync(
+        string text,
+        PageQuery page,
+        MemberDirectory members
+    )
+    {
+        var found = await members.ListAsync(new(text, After: page.After), page.Limit);
+        if (!found.Ok)
+            return found.Problem;
+        page.LinkTo(found.Value.Next);
+        return found.Value.Members.ToList();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> EraseAsync(string id, MemberDesk desk) =>

@@ -21,8 +21,6 @@ internal sealed class SubscriberDesk(
     TimeProvider time
 )
 {
-    private const int MaxLimit = 1000;
-
     // A yes from a faster clock could be repeated later, and overrule a no that the reader has given since.
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(5);
     private static readonly Problem Missing = new("There is no such subscriber.", StatusCodes.Status404NotFound);
@@ -32,8 +30,6 @@ internal sealed class SubscriberDesk(
 
     public async Task<Result<SubscriberPage>> ListAsync(string? newsletter, string? after, int limit)
     {
-        if (limit is < 1 or > MaxLimit)
-            return new Problem($"limit: give a number from 1 to {MaxLimit}.");
         if (newsletter is not null && site.Value.FindNewsletter(newsletter) is null)
             return SendingDesk.UnknownNewsletter;
         var wanted = newsletter is null ? Reader.ByEmail.IsNot(null) : Reader.IsSubscriberOf(newsletter);

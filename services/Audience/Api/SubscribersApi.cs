@@ -1,8 +1,10 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Desk;
 using Broadsheet.Audience.Lists;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -17,6 +19,13 @@ namespace Broadsheet.Audience.Api;
 internal static class SubscribersApi
 {
     private const string Json = "application/json";
+    private const string SubscriberId = "[0-9a-f]{32}";
+
+    private static readonly StorePaging Pages = new(AudienceClient.PageSize, MaxLimit: 500) { AcceptsAnyLimit = true };
+
+    private static readonly PersonLookup Lookup = new(
+        "POST /api/subscribers/search finds a subscriber by e-mail address, and GET /api/subscribers/{subscriber} by id."
+    );
 
     public static void MapSubscribersApi(this IEndpointRouteBuilder routes)
     {
@@ -28,23 +37,31 @@ internal static class SubscribersApi
             .ProducesProblem(503);
         MapReading(api);
         MapChanges(api);
-        api.MapGet("/sendings", (SendingDesk desk, DateTimeOffset? before) => desk.ListAsync(isPush: false, before))
-            .WithSummary("List the latest 50 sendings of mail that were due before a time");
-        api.MapGet("/sendings/{id}", async (string id, string? after, FailureDesk desk) =>
-                Respond(await desk.ReadAsync(id, after))
+        api.MapGet("/sendings", async (DateTimeOffset? before, PageQuery page, SendingDesk desk) =>
+                Respond(await desk.ListMailAsync(before, page))
             )
+            .Paged(Pages with { HasNextField = false })
+            .WithSummary("List the sendings of mail by the time at which they were due, the latest first");
+        api.MapGet("/sendings/{id}", async (string id, PageQuery page, FailureDesk desk) =>
+                Respond(await desk.ReadAsync(id, page.After, page.Limit))
+            )
+            .Paged(Pages with { CursorPattern = SubscriberId })
+            .WithMetadata(Lookup)
             .WithSummary("Read a sending's counts, and the readers who lack its mail with the relay's replies");
     }
 
     private static void MapReading(RouteGroupBuilder api)
     {
-        api.MapGet("/subscribers", async (SubscriberDesk desk, string? newsletter, string? after, int limit = 100) =>
-                Respond(await desk.ListAsync(newsletter, after, limit))
+        api.MapGet("/subscribers", async (SubscriberDesk desk, string? newsletter, PageQuery page) =>
+                Respond(await desk.ListAsync(newsletter, page.After, page.Limit))
             )
+            .Paged(new StorePaging(DefaultLimit: 100, MaxLimit: 1000, SubscriberId))
+            .WithMetadata(Lookup)
             .WithSummary("List all addresses, or those that get a newsletter");
         api.MapPost("/subscribers/search", (HttpRequest request, SubscriberDesk desk) =>
                 HandleAsync(request, (MemberAddress body) => desk.SearchAsync(body.Email))
             )
+            .ChangesNothing()
             .AllowDiskReserve()
             .Accepts<MemberAddress>(Json)
             .WithSummary("Find the subscriber with an e-mail address");
@@ -55,6 +72,7 @@ internal static class SubscribersApi
         api.MapGet("/subscribers/export", ReaderCsv.Export)
             .Produces<string>(200, "text/csv")
             .Audit("readers.exported")
+            .WithMetadata(Lookup)
             .WithSummary("Export the mailing list as CSV");
         api.MapGet("/subscribers/{subscriber}/export", ExportAsync)
             .Produces<JsonObject>()

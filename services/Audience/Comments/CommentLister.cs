@@ -26,7 +26,11 @@ internal sealed class CommentLister(
 
     private const int MaxReports = 20;
 
-    public async Task<Result<CommentList>> ListAsync(CommentQuery query, string? sections)
+    public async Task<Result<CommentList>> ListAsync(
+        CommentQuery query,
+        string? sections,
+        int limit = DeskReach.PageSize
+    )
     {
         if (query.View is not (null or CommentQuery.Queued or CommentQuery.All))
             return new Problem($"view: give {CommentQuery.Queued} or {CommentQuery.All}.");
@@ -51,8 +55,8 @@ internal sealed class CommentLister(
         }
 
         var page = query.Search is { } words
-            ? await search.FindAsync(SelectAfter, words, query.After, sections)
-            : await reach.ReadPageAsync(ReadAsync, GetKey, query.After, sections);
+            ? await search.FindAsync(SelectAfter, words, query.After, sections, limit)
+            : await reach.ReadPageAsync(ReadAsync, GetKey, query.After, sections, limit);
         return new CommentList(await DescribeAsync(page.Items), page.Next);
 
         // Keys begin with a digit, and so are less than any letter.

@@ -33,7 +33,8 @@ internal sealed class CommentSearch(
         Func<string?, DocumentQuery<Comment>> selectAfter,
         string words,
         string? after,
-        string? sections
+        string? sections,
+        int limit
     )
     {
         var started = time.GetTimestamp();
@@ -49,7 +50,7 @@ internal sealed class CommentSearch(
                 var article = articles.GetValueOrDefault(match.ArticleId);
                 if (reach.Includes(sections, article))
                     items.Add((match, article));
-                if (items.Count == DeskReach.PageSize)
+                if (items.Count == limit)
                     return new DeskPage<Comment>(items, match.Order);
             }
             if (batch.Count < BatchSize)

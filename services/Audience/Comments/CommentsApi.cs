@@ -13,6 +13,11 @@ namespace Broadsheet.Audience.Comments;
 /// <summary>Moderation and the inbox below <c>/api/comments</c>. The newsroom uses these endpoints too.</summary>
 internal static class CommentsApi
 {
+    private static readonly StorePaging Pages = new(DeskReach.PageSize, MaxLimit: 500, "[0-9]{19}.+")
+    {
+        AcceptsAnyLimit = true,
+    };
+
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapSettings(CommentSettings.Record);
@@ -46,7 +51,7 @@ internal static class CommentsApi
                     string? view,
                     string? article,
                     string? author,
-                    string? after,
+                    PageQuery page,
                     string? q,
                     string? addressHash,
                     HttpRequest request,
@@ -54,11 +59,14 @@ internal static class CommentsApi
                 ) =>
                     Respond(
                         await lister.ListAsync(
-                            new(view, article, author, after) { Search = q, AddressHash = addressHash },
-                            GetSections(request)
+                            new(view, article, author, page.After) { Search = q, AddressHash = addressHash },
+                            GetSections(request),
+                            page.Limit
                         )
                     )
             )
+            .Paged(Pages)
+            .WithMetadata(new PersonLookup("Give a member's id as author, or an e-mail address or words as q."))
             .WithSummary("List the comments that wait for a decision, with view=all the newest, or search with q")
             .ProducesProblem(400);
         api.MapGet("/comments/{id}", async (string id, HttpRequest request, CommentLister lister) =>
@@ -120,6 +128,8 @@ internal static class CommentsApi
     private static void MapBans(RouteGroupBuilder api)
     {
         api.MapGet("/comments/bans", (BanDesk desk) => desk.ListBannedAsync())
+            .Paged(new HostPaging())
+            .WithMetadata(new PersonLookup("GET /api/comments/authors/{id} has the ban of one member."))
             .WithSummary("List the members whose ban is running");
         api.MapPut("/comments/authors/{id}/ban", (string id, HttpRequest request, BanDesk desk) =>
                 HandleAsync(request, async (BanOrder body) =>
@@ -155,9 +165,11 @@ internal static class CommentsApi
     {
         api.MapGet(
                 "/comments/messages",
-                async (bool? handled, string? after, HttpRequest request, MessageInbox inbox) =>
-                    Respond(await inbox.ListAsync(handled == true, after, GetSections(request)))
+                async (bool? handled, PageQuery page, HttpRequest request, MessageInbox inbox) =>
+                    Respond(await inbox.ListAsync(handled == true, page.After, GetSections(request), page.Limit))
             )
+            .Paged(Pages)
+            .WithMetadata(new PersonLookup("Read its pages, and compare the field email."))
             .WithSummary("List the open or the handled messages of the contact form, the newest first");
         api.MapGet("/comments/messages/{id}", async (string id, HttpRequest request, MessageInbox inbox) =>
                 Respond(await inbox.FindAsync(id, GetSections(request)))

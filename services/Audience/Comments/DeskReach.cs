@@ -51,7 +51,8 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
         Func<string?, Task<IReadOnlyList<T>>> read,
         Func<T, string?> getKey,
         string? after,
-        string? sections
+        string? sections,
+        int limit
     )
         where T : IReaderRecord
     {
@@ -62,7 +63,7 @@ internal sealed class DeskReach(RenderingServiceClient rendering, IOptions<SiteO
             var articles = await FindAllAsync(batch.Select(record => record.ArticleId));
             foreach (var record in batch)
             {
-                if (items.Count == PageSize)
+                if (items.Count == limit)
                     return new DeskPage<T>(items, after);
                 after = getKey(record);
                 var article = articles.GetValueOrDefault(record.ArticleId ?? "");

@@ -66,13 +66,19 @@ internal sealed class MessageInbox(
         return null;
     }
 
-    public async Task<Result<MessageList>> ListAsync(bool isHandled, string? after, string? sections)
+    public async Task<Result<MessageList>> ListAsync(
+        bool isHandled,
+        string? after,
+        string? sections,
+        int limit = DeskReach.PageSize
+    )
     {
         var page = await reach.ReadPageAsync(
             key => messages.ListAsync(Select(isHandled, key), default),
             message => message.Order,
             after,
-            sections
+            sections,
+            limit
         );
         return new MessageList([.. page.Items.Select(item => Describe(item.Record, item.Article))], page.Next);
     }

@@ -17,7 +17,7 @@ internal sealed class FailureDesk(
 {
     private const int BatchSize = 250;
 
-    public async Task<Result<SendingResults>> ReadAsync(string id, string? after)
+    public async Task<Result<SendingResults>> ReadAsync(string id, string? after, int limit = AudienceClient.PageSize)
     {
         if (await store.FindAsync(id, default) is not { } sending)
             return new Problem("There is no such sending.", StatusCodes.Status404NotFound);
@@ -26,7 +26,7 @@ internal sealed class FailureDesk(
             id,
             sending.IsOpen() ? failed : [.. failed, RecipientState.Claimed],
             after ?? "",
-            AudienceClient.PageSize
+            limit
         );
         var failures = rows.ConvertAll(found => new FailedMail(
             found.Reader?.Email,
@@ -34,7 +34,7 @@ internal sealed class FailureDesk(
             found.Row.Reply,
             found.Reader?.Suppression
         ));
-        var next = rows.Count == AudienceClient.PageSize ? rows[^1].Row.GetReaderId() : null;
+        var next = rows.Count == limit ? rows[^1].Row.GetReaderId() : null;
         return new SendingResults(
             await store.ReportAsync(sending),
             await bounces.CountSuppressedAsync(id),

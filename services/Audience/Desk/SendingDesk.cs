@@ -5,6 +5,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Desk;
@@ -33,6 +34,19 @@ internal sealed class SendingDesk(
         var earlier = Sending.ByDue.LessThan(before ?? DateTimeOffset.MaxValue);
         var found = await store.ListAsync(isPush, AudienceClient.PageSize, default, earlier);
         return [.. await store.ReportAllAsync(found)];
+    }
+
+    /// <summary>Reads one page of the sendings of mail, and links to the next.</summary>
+    public async Task<Result<SendingReport[]>> ListMailAsync(DateTimeOffset? before, PageQuery page)
+    {
+        var after = TimePosition.Parse(page.After);
+        if (after is null && page.After is not null)
+            return Paging.BadCursor;
+        await follower.RunAsync(default);
+        var found = await store.ListMailAsync(before ?? DateTimeOffset.MaxValue, after, page.Limit + 1);
+        if (found.Count > page.Limit)
+            page.LinkTo(SendingStore.Locate(found[page.Limit - 1]).ToString());
+        return (SendingReport[])[.. await store.ReportAllAsync([.. found.Take(page.Limit)])];
     }
 
     /// <summary>Mails an article. Until that has begun, a second order only changes its time.</summary>

@@ -1,9 +1,9 @@
-using System.Globalization;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Members;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Web;
 
 namespace Broadsheet.Audience.Members;
 
@@ -17,17 +17,17 @@ internal sealed class MemberDirectory(
 {
     private const int PageSize = AudienceClient.PageSize;
 
-    public async Task<Result<MemberList>> ListAsync(MemberQuery query)
+    public async Task<Result<MemberList>> ListAsync(MemberQuery query, int limit = PageSize)
     {
         if (query.Status is { Length: > 0 } status && !MemberQuery.Statuses.Contains(status))
             return new Problem($"status: give one of {string.Join(", ", MemberQuery.Statuses)}.");
-        var after = Position.Parse(query.After);
+        var after = TimePosition.Parse(query.After);
         if (after is null && !string.IsNullOrEmpty(query.After))
-            return new Problem("after: give the value of next from the page before.");
+            return Paging.BadCursor;
         var entries = query.Email is null ? ListByLabelAsync(query, after) : ListByAddressAsync(query.Email, after);
-        var found = await entries.Where(entry => Matches(entry.Member, query)).Take(PageSize + 1).ToListAsync();
-        var next = found.Count > PageSize ? found[PageSize - 1].Position.ToString() : null;
-        var page = await JoinReadersAsync([.. found.Take(PageSize).Select(entry => entry.Member)]);
+        var found = await entries.Where(entry => Matches(entry.Member, query)).Take(limit + 1).ToListAsync();
+        var next = found.Count > limit ? found[limit - 1].Position.ToString() : null;
+        var page = await JoinReadersAsync([.. found.Take(limit).Select(entry => entry.Member)]);
         return new MemberList(page.ConvertAll(pair => members.Report(pair.Member, pair.Reader)), next);
     }
 
@@ -64,7 +64,7 @@ internal sealed class MemberDirectory(
         };
     }
 
-    private IAsyncEnumerable<Entry> ListByLabelAsync(MemberQuery query, Position? after)
+    private IAsyncEnumerable<Entry> ListByLabelAsync(MemberQuery query, TimePosition? after)
     {
         DocumentQuery<Member> candidates = query switch
         {
@@ -73,70 +73,36 @@ internal sealed class MemberDirectory(
             { Status: MemberQuery.Granted } => new(Member.ByLabel.Has(MemberQuery.Granted)),
             _ => new() { IsScan = true },
         };
-        return ReadNewestAsync(records, candidates, Member.ByJoined, Locate, after)
+        return TimePosition
+            .ReadNewestAsync(records, candidates with { Limit = PageSize + 1 }, Member.ByJoined, Locate, after)
             .Where(member => member.ReaderId is not null)
             .Select(member => new Entry(member, Locate(member)));
 
-        static Position Locate(Member member) => new(member.Joined, member.Id);
+        static TimePosition Locate(Member member) => new(member.Joined, member.Id);
     }
 
-    private async IAsyncEnumerable<Entry> ListByAddressAsync(string text, Position? after)
+    private async IAsyncEnumerable<Entry> ListByAddressAsync(string text, TimePosition? after)
     {
         var part = text.Trim().ToLowerInvariant();
         DocumentQuery<Reader> all = new(Reader.ByMemberId.IsNot(null), Reader.ByEmail.Contains(part));
         var candidates = await readers.NarrowAsync(all, Reader.ByMemberAddress, [part], default);
-        await foreach (var reader in ReadNewestAsync(readers, candidates, Reader.ByJoined, Locate, after))
+        await foreach (
+            var reader in TimePosition.ReadNewestAsync(
+                readers,
+                candidates with
+                {
+                    Limit = PageSize + 1,
+                },
+                Reader.ByJoined,
+                Locate,
+                after
+            )
+        )
             if (await members.FindAsync(reader) is { } member)
                 yield return new(member, Locate(reader));
 
-        static Position Locate(Reader reader) => new(reader.Joined, reader.Id);
+        static TimePosition Locate(Reader reader) => new(reader.Joined, reader.Id);
     }
 
-    // An import gives thousands the same time, so the rest of a tie is read before older records.
-    private static async IAsyncEnumerable<T> ReadNewestAsync<T>(
-        DocumentCollection<T> collection,
-        DocumentQuery<T> query,
-        DocumentField<T, DateTimeOffset> joined,
-        Func<T, Position> locate,
-        Position? after
-    )
-        where T : class, IDocument
-    {
-        var newest = query with { OrderBy = joined, IsDescending = true, Limit = PageSize + 1 };
-        while (true)
-        {
-            var next = after is null
-                ? newest
-                : newest.And(joined.Is(after.Time), DocumentFields.GetId<T>().GreaterThan(after.Id));
-            var page = await collection.ListAsync(next, default);
-            if (page is [] && after is not null)
-                page = await collection.ListAsync(newest.And(joined.LessThan(after.Time)), default);
-            if (page is [])
-                yield break;
-            foreach (var record in page)
-                yield return record;
-            after = locate(page[^1]);
-        }
-    }
-
-    private sealed record Entry(Member Member, Position Position);
-
-    private sealed record Position(DateTimeOffset Time, string Id)
-    {
-        private const string Format = "yyyyMMddHHmmssfffffff";
-
-        public static Position? Parse(string? text) =>
-            text?.Split('-') is [var digits, var id]
-            && DateTimeOffset.TryParseExact(
-                digits,
-                Format,
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.AssumeUniversal,
-                out var time
-            )
-                ? new(time, id)
-                : null;
-
-        public override string ToString() => $"{Time.UtcDateTime.ToString(Format, CultureInfo.InvariantCulture)}-{Id}";
-    }
+    private sealed record Entry(Member Member, TimePosition Position);
 }

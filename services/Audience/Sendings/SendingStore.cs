@@ -39,6 +39,21 @@ internal sealed partial class SendingStore(
             cancellation
         );
 
+    /// <summary>The sendings of mail that were due before a time and follow a place, the latest first.</summary>
+    public async Task<List<Sending>> ListMailAsync(DateTimeOffset before, TimePosition? after, int limit)
+    {
+        var query = new DocumentQuery<Sending>(Sending.ByIsPush.Is(false), Sending.ByDue.LessThan(before))
+        {
+            Limit = limit,
+        };
+        return await TimePosition
+            .ReadNewestAsync(sendings, query, Sending.ByDue, Locate, after)
+            .Take(limit)
+            .ToListAsync();
+    }
+
+    public static TimePosition Locate(Sending sending) => new(sending.Due, sending.Id);
+
     public Task<IReadOnlyList<Sending>> ListAboutAsync(string articleId, CancellationToken cancellation) =>
         sendings.ListAsync(new(Sending.ByStory.Has(articleId)), cancellation);
 

@@ -13,8 +13,8 @@ internal sealed class ImportControl(
     TimeProvider time
 )
 {
-    private const int MaxListed = 50;
-    private const int FilesPerPage = 500;
+    public const int FilesPerPage = 500;
+
     private const int MaxHarmless = 1_000;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -23,20 +23,13 @@ internal sealed class ImportControl(
         StatusCodes.Status404NotFound
     );
 
-    public async Task<IReadOnlyList<ArchiveImport>> ListAsync(CancellationToken cancellation) =>
-        [
-            .. (
-                await jobs.ListAsync(
-                    new()
-                    {
-                        IsDescending = true,
-                        Limit = MaxListed,
-                        IsScan = true,
-                    },
-                    cancellation
-                )
-            ).Select(job => job.Status),
-        ];
+    public async Task<IReadOnlyList<ArchiveImport>> ListAsync(string? after, int limit, CancellationToken cancellation)
+    {
+        // Ids begin with their time, in hexadecimal digits.
+        var older = new DocumentQuery<ImportJob>(DocumentFields.GetId<ImportJob>().LessThan(after ?? "~"));
+        var found = await jobs.ListAsync(older with { IsDescending = true, Limit = limit }, cancellation);
+        return [.. found.Select(job => job.Status)];
+    }
 
     public async Task<Result<ArchiveImport>> FindAsync(string id, CancellationToken cancellation) =>
         await jobs.FindAsync(id, cancellation) is { } job ? job.Status : NotFound;
@@ -131,14 +124,19 @@ internal sealed class ImportControl(
     }
 
     /// <summary>The media files that a job after its dry run still needs.</summary>
-    public async Task<Result<ImportFilePage>> ListFilesAsync(string id, string? after, CancellationToken cancellation)
+    public async Task<Result<ImportFilePage>> ListFilesAsync(
+        string id,
+        string? after,
+        CancellationToken cancellation,
+        int limit = FilesPerPage
+    )
     {
         if (await CheckReadyAsync(id, cancellation) is { } problem)
             return problem;
-        var files = await store.ListMediaAsync(id, after, FilesPerPage, cancellation);
+        var files = await store.ListMediaAsync(id, after, limit, cancellation);
         return new ImportFilePage(
             [.. files.Where(file => file.Stored is null).Select(file => file.ToFile())],
-            files.Count < FilesPerPage ? null : ImportMedium.GetKey(files[^1].Url)
+            files.Count < limit ? null : ImportMedium.GetKey(files[^1].Url)
         );
     }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
@@ -17,7 +18,11 @@ internal sealed class ImportStore(
     /// <summary>Begins the steps of the notes that are a forecast.</summary>
     public const string ForecastStep = "forecast";
 
-    private const int NotesPerPage = 500;
+    public const int NotesPerPage = 500;
+
+    /// <summary>A cursor of notes: the last part that was read whole, and the count of the next one's that were.</summary>
+    public const string CursorPattern = @"(?:(?:[0-9]u?-)?[a-z][0-9a-f]*)?(?:\.[0-9]{1,9})?";
+
     private const int PartsPerRead = 20;
     private const int RemovedAtOnce = 50;
 
@@ -63,21 +68,31 @@ internal sealed class ImportStore(
         string jobId,
         string? kind,
         string? after,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        int limit = NotesPerPage
     )
     {
-        var (notes, prefix) = (new List<ImportNote>(), GetNotesPrefix(jobId, kind));
-        while (
-            await parts.ListAsync(Select<ImportPart>(prefix, after, PartsPerRead), cancellation) is { Count: > 0 } found
-        )
+        var notes = new List<ImportNote>();
+        var prefix = GetNotesPrefix(jobId, kind);
+        var cursor = (after ?? "").Split('.');
+        var lastPart = cursor[0];
+        var skipped = cursor is [_, var count] ? int.Parse(count, CultureInfo.InvariantCulture) : 0;
+        while (true)
+        {
+            var found = await parts.ListAsync(Select<ImportPart>(prefix, lastPart, PartsPerRead), cancellation);
+            if (found is [])
+                return new(notes, null);
             foreach (var part in found)
             {
-                if (notes.Count >= NotesPerPage)
-                    return new(notes, after);
-                notes.AddRange(part.Read<List<ImportNote>>());
-                after = part.Id[prefix.Length..];
+                var unread = part.Read<List<ImportNote>>().Skip(skipped).ToList();
+                var room = limit - notes.Count;
+                notes.AddRange(unread.Take(room));
+                if (unread.Count > room)
+                    return new(notes, $"{lastPart}.{skipped + room}");
+                lastPart = part.Id[prefix.Length..];
+                skipped = 0;
             }
-        return new(notes, null);
+        }
     }
 
     public async IAsyncEnumerable<ImportNote> ReadNotesAsync(

@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
@@ -22,15 +23,11 @@ internal static class ImportsApi
 
     public static void MapImports(this RouteGroupBuilder api)
     {
-        api.MapGet(
-                "/imports",
-                async (ImportControl imports, IOptions<IngestionOptions> options, CancellationToken cancellation) =>
-                    TypedResults.Ok(
-                        new ArchiveImportList(await imports.ListAsync(cancellation), options.Value.LargestExport)
-                    )
-            )
-            .WithSummary("List the latest imports from WordPress and Ghost");
+        api.MapGet("/imports", ListAsync)
+            .Paged(new StorePaging(50, 500, "[0-9a-f]{32}") { HasNextField = false, AcceptsAnyLimit = true })
+            .WithSummary("List the imports from WordPress, Ghost and Disqus, the newest first");
         api.MapPost("/imports", PostAsync)
+            .RunsAtMostOnce()
             .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "application/xml", "application/json", "*/*")
@@ -56,10 +53,22 @@ internal static class ImportsApi
             )
             .WithSummary("Read the state and the progress of an import");
         one.MapGet("/report", GetReportAsync)
+            .Paged(
+                new StorePaging(ImportStore.NotesPerPage, ImportStore.NotesPerPage, ImportStore.CursorPattern)
+                {
+                    AcceptsAnyLimit = true,
+                }
+            )
             .WithSummary("Read what an import loses, holds for review, misses, changes and skips")
             .ProducesProblem(400);
-        one.MapGet("/media", (string id, string? after, ImportControl imports, CancellationToken cancellation) =>
-                RespondAsync(imports.ListFilesAsync(id, after, cancellation))
+        one.MapGet("/media", (string id, PageQuery page, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.ListFilesAsync(id, page.After, cancellation, page.Limit))
+            )
+            .Paged(
+                new StorePaging(ImportControl.FilesPerPage, ImportControl.FilesPerPage, "[0-9a-f]{24}")
+                {
+                    AcceptsAnyLimit = true,
+                }
             )
             .WithSummary("List the media files that an import needs after its dry run")
             .ProducesProblem(409);
@@ -91,6 +100,19 @@ internal static class ImportsApi
             .AllowDiskReserve()
             .WithSummary("Stop an import or discard a dry run; what is imported stays")
             .ProducesProblem(409);
+    }
+
+    private static async Task<Ok<ArchiveImportList>> ListAsync(
+        PageQuery page,
+        ImportControl imports,
+        IOptions<IngestionOptions> options,
+        CancellationToken cancellation
+    )
+    {
+        var found = await imports.ListAsync(page.After, page.Limit + 1, cancellation);
+        if (found.Count > page.Limit)
+            page.LinkTo(found[page.Limit - 1].Id);
+        return TypedResults.Ok(new ArchiveImportList([.. found.Take(page.Limit)], options.Value.LargestExport));
     }
 
     private static async Task<Problem?> CheckLevelAsync(
@@ -254,7 +276,7 @@ internal static class ImportsApi
     private static async Task<Results<Ok<ImportNotePage>, ProblemHttpResult>> GetReportAsync(
         string id,
         string? kind,
-        string? after,
+        PageQuery page,
         ImportControl imports,
         ImportStore store,
         CancellationToken cancellation
@@ -262,7 +284,7 @@ internal static class ImportsApi
         kind is not null && !ImportNote.Kinds.Contains(kind)
             ? new Problem($"kind: give one of {string.Join(", ", ImportNote.Kinds)}.").ToHttpResult()
         : (await imports.FindAsync(id, cancellation)).Problem is { } problem ? problem.ToHttpResult()
-        : TypedResults.Ok(await store.ListNotesAsync(id, kind, after, cancellation));
+        : TypedResults.Ok(await store.ListNotesAsync(id, kind, page.After, cancellation, page.Limit));
 
     private static async Task<Results<Ok<ImportFile>, ProblemHttpResult>> PutFileAsync(
         string id,

@@ -8,21 +8,22 @@ namespace Broadsheet.Newsroom.Audit;
 /// <param name="Before">Id of the last entry of the previous page.</param>
 public sealed record AuditFilter(string? Actor, string? Action, string? Before)
 {
-    private const int PageSize = 50;
+    internal const int PageSize = 50;
 
     /// <summary>The entries, and the query string of the next page if there is one.</summary>
     internal async Task<(IReadOnlyList<AuditEntry> Entries, QueryString? Next)> ReadAsync(
-        DocumentCollection<AuditEntry> log
+        DocumentCollection<AuditEntry> log,
+        int limit = PageSize
     )
     {
         var query = new DocumentQuery<AuditEntry>([.. ListConditions()])
         {
             IsDescending = true,
-            Limit = PageSize + 1,
+            Limit = limit + 1,
             IsScan = true,
         };
         var entries = await log.ListAsync(query, default);
-        if (entries.Count <= PageSize)
+        if (entries.Count <= limit)
             return (entries, null);
         KeyValuePair<string, string?>[] next =
         [
@@ -30,7 +31,7 @@ public sealed record AuditFilter(string? Actor, string? Action, string? Before)
             new("action", Action),
             new("before", entries[^2].Id),
         ];
-        return ([.. entries.Take(PageSize)], QueryString.Create(next.Where(pair => pair.Value is { Length: > 0 })));
+        return ([.. entries.Take(limit)], QueryString.Create(next.Where(pair => pair.Value is { Length: > 0 })));
     }
 
     private IEnumerable<DocumentCondition<AuditEntry>> ListConditions()

@@ -15,10 +15,15 @@ internal sealed class DraftHistory(
 {
     public static readonly TimeSpan Retention = TimeSpan.FromDays(90);
 
-    private const int PageSize = 50;
+    public const int PageSize = 50;
 
     /// <summary>A page of the versions before a number, the newest first.</summary>
-    public async Task<Result<DraftVersionPage>> ListAsync(string id, int? before, CancellationToken cancellation)
+    public async Task<Result<DraftVersionPage>> ListAsync(
+        string id,
+        int? before,
+        CancellationToken cancellation,
+        int limit = PageSize
+    )
     {
         var draft = await store.FindAsync(id, cancellation);
         if (!draft.Ok)
@@ -31,13 +36,13 @@ internal sealed class DraftHistory(
                     DraftStore.SelectVersions(id, last - 1) with
                     {
                         IsDescending = true,
-                        Limit = PageSize + 1,
+                        Limit = limit + 1,
                     },
                     cancellation
                 );
         return new DraftVersionPage(
-            [.. found.Take(PageSize).Select(Describe)],
-            found.Count > PageSize ? found[PageSize - 1].Version : null
+            [.. found.Take(limit).Select(Describe)],
+            found.Count > limit ? found[limit - 1].Version : null
         );
     }
 
@@ -61,11 +66,16 @@ internal sealed class DraftHistory(
     }
 
     /// <summary>Gives the draft an earlier text. The one that it replaces becomes a version too.</summary>
-    public async Task<Result<Draft>> RestoreAsync(string id, int number, CancellationToken cancellation)
+    public async Task<Result<Draft>> RestoreAsync(
+        string id,
+        int number,
+        CancellationToken cancellation,
+        int? current = null
+    )
     {
         var version = await FindAsync(id, number, cancellation);
         return version.Ok
-            ? await workflow.ReplaceAsync(id, version.Value.Article!, null, cancellation)
+            ? await workflow.ReplaceAsync(id, version.Value.Article!, current, cancellation)
             : version.Problem;
     }
 

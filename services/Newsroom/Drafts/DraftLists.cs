@@ -10,7 +10,7 @@ namespace Broadsheet.Newsroom.Drafts;
 /// <summary>Lists the drafts that the request's actor reaches.</summary>
 internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections sections, Actor actor, UiText text)
 {
-    private const int MaxLimit = 200;
+    public const int MaxLimit = 200;
 
     public async Task<Result<DraftListPage>> ListAsync(DraftFilter filter, CancellationToken cancellation)
     {

@@ -6,6 +6,7 @@ using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Web;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -45,9 +46,9 @@ internal static class DraftRegistration
 
     public static void MapDrafts(this IEndpointRouteBuilder routes, RouteGroupBuilder pages)
     {
-        routes.MapGroup("/api/drafts").ExcludeFromDescription().MapDraftsApi();
-        pages.MapGroup("/api/drafts").MapDraftsApi();
-        pages.MapGroup("/api").Require(Permissions.Write).MapEditorApi();
+        routes.MapApiGroup("/api/drafts").MapDraftsApi();
+        routes.MapApiGroup("/newsroom/api/drafts").MapDraftsApi();
+        pages.MapGroup("/api").ApplyConventions().Require(Permissions.Write).MapEditorApi();
         pages.MapGroup("").Require(Permissions.Write).MapDraftPages();
     }
 }

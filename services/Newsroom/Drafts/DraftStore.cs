@@ -25,6 +25,12 @@ internal sealed class DraftStore(
     public async Task<Result<Draft>> FindAsync(string id, CancellationToken cancellation) =>
         Check(await sections.FollowAsync(await drafts.FindAsync(id, cancellation), cancellation));
 
+    /// <summary>The problem of a request that names another version than the draft has; null if it names none.</summary>
+    public Problem? CheckVersion(Draft draft, int? version) =>
+        version is null || version == draft.Version
+            ? null
+            : new(text["draft.error.outdated"], StatusCodes.Status412PreconditionFailed);
+
     /// <summary>Adds a draft unless its id exists. Returns the one that is stored.</summary>
     public async Task<Result<Draft>> AddAsync(Draft draft, CancellationToken cancellation) =>
         Check(await drafts.UpsertAsync(draft.Id, known => known ?? draft, cancellation));

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
@@ -18,6 +19,7 @@ internal sealed class DraftWorkflow(
     Actor actor,
     AuditLog audit,
     UiText text,
+    HttpContext request,
     TimeProvider time
 )
 {
@@ -30,7 +32,7 @@ internal sealed class DraftWorkflow(
     {
         var empty = new Draft
         {
-            Id = RandomNumberGenerator.GetHexString(16, lowercase: true),
+            Id = Idempotency.CreateId(request)[..16],
             OwnerId = actor.Id,
             OwnerName = actor.Name,
             IsPage = isPage,
@@ -75,8 +77,8 @@ internal sealed class DraftWorkflow(
         var read = await store.FindAsync(id, cancellation);
         if (!read.Ok)
             return read;
-        if (version is not null && version != read.Value.Version)
-            return new Problem(text["draft.error.outdated"], StatusCodes.Status412PreconditionFailed);
+        if (store.CheckVersion(read.Value, version) is { } outdated)
+            return outdated;
         // As in the article API, only an explicit request lifts a paywall or frees a translation from its original.
         var before = DraftArticle.Parse(read.Value.Article);
         article.TryAdd("restrictedTo", before["restrictedTo"]?.DeepClone());
@@ -89,6 +91,8 @@ internal sealed class DraftWorkflow(
             draft => DraftRules.Edit(draft, json, actor, time.Now()),
             cancellation
         );
+        if (version is not null && replaced.Problem is { Status: StatusCodes.Status409Conflict } overtaken)
+            return overtaken with { Status = StatusCodes.Status412PreconditionFailed };
         return await RecordAsync(replaced, "draft.replaced");
     }
 
@@ -97,7 +101,8 @@ internal sealed class DraftWorkflow(
         string id,
         DraftState state,
         CancellationToken cancellation,
-        bool? stopsSchedule = null
+        bool? stopsSchedule = null,
+        int? version = null
     )
     {
         if (state is DraftState.Binned or DraftState.Returned)
@@ -109,7 +114,9 @@ internal sealed class DraftWorkflow(
         return await RecordAsync(
             await store.ChangeAsync(
                 id,
-                draft => Check(draft, state).Then<Draft>(_ => DraftRules.Move(draft, state, actor, time.Now())),
+                draft =>
+                    store.CheckVersion(draft, version)
+                    ?? Check(draft, state).Then<Draft>(_ => DraftRules.Move(draft, state, actor, time.Now())),
                 cancellation
             ),
             $"draft.{state}"

@@ -47,10 +47,9 @@ internal static class JsonBody
         }
         if (body is null)
             return new Problem(text["error.json", "$"]).ToResult();
-        UnknownFields.Note<T>(
-            request.HttpContext,
-            JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(bytes.Value, Strict)!
-        );
-        return (IResult)UnknownFields.Report(request.HttpContext, await handle(body))!;
+        var sent = JsonSerializer.Deserialize<JsonElement>(bytes.Value, Strict);
+        if (UnknownFields.Note<T>(request.HttpContext, sent) is { } ignored)
+            return ignored.ToResult();
+        return await handle(body);
     }
 }

@@ -64,14 +64,19 @@ internal static class LiveRoutes
         foreach (var isAllowed in (bool[])[true, false])
         {
             routes
+                .MapApiGroup("/api/people")
                 .MapMethods(
-                    "/api/people/{person}/live-blogs/{id}",
+                    "/{person}/live-blogs/{id}",
                     [isAllowed ? HttpMethods.Put : HttpMethods.Delete],
                     async (string person, string id, LiveWriters writers) =>
                         (await writers.SetAsync(id, person, isAllowed))?.ToResult() ?? Results.NoContent()
                 )
                 .Require(Permissions.Publish)
-                .ExcludeFromDescription();
+                .WithSummary(
+                    isAllowed ? "Let a writer post to one live blog" : "Stop a writer from posting to a live blog"
+                )
+                .Produces(204)
+                .ProducesProblem(404);
             pages
                 .MapPost(
                     "/live/{id:length(16)}/writers" + (isAllowed ? "" : "/remove"),

@@ -17,7 +17,9 @@ internal static class DesignApi
     public static void MapDesign(this RouteGroupBuilder operators)
     {
         var api = operators.MapGroup("/site");
-        api.MapGet("/themes", ListAsync).WithSummary("List the shipped themes and the uploaded versions");
+        api.MapGet("/themes", ListAsync)
+            .Paged(new HostPaging())
+            .WithSummary("List the shipped themes and the uploaded versions");
         api.MapPost("/themes", UploadAsync)
             .RequireSpareDisk()
             .Audit("theme.uploaded")
@@ -33,6 +35,7 @@ internal static class DesignApi
         api.MapPost("/themes/{id}/activate", ActivateAsync)
             .Audit("settings.changed")
             .WithSummary("Show a theme to readers, as a new version of the settings")
+            .Versioned()
             .Produces<SettingsVersion>()
             .ProducesProblem(404)
             .ProducesProblem(409);
@@ -124,10 +127,12 @@ internal static class DesignApi
     {
         if (await store.FindThemeAsync(id, cancellation) is null)
             return Missing.ToHttpResult();
+        if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
+            return EntityVersion.Unreadable.ToHttpResult();
         var saved = await settings.ChangeAsync(
             new() { ["theme"] = id },
             RequestActor.GetName(request),
-            0,
+            version,
             cancellation
         );
         return saved.Ok ? TypedResults.Ok(saved.Value) : saved.Problem.ToHttpResult();

@@ -65,7 +65,10 @@ internal sealed class FrontRequests(
     public async Task<IResult> ConfirmHeadlineAsync(string id, HttpContext context)
     {
         var sent = await RequestBody.ReadJsonAsync<FrontHeadlineRequest>(context.Request);
-        var front = sent.Ok ? await ReadAsync(id, context) : sent.Problem;
+        if (!sent.Ok)
+            return sent.Problem.ToHttpResult();
+        var isConditional = EntityVersion.Parse(context.Request.Headers.IfMatch) is not 0;
+        var front = isConditional ? await ReadSeenAsync(id, context) : await ReadAsync(id, context);
         if (!front.Ok)
             return front.Problem.ToHttpResult();
         var sections = RequestActor.GetSections(context.Request);
@@ -151,7 +154,7 @@ internal sealed class FrontRequests(
         var report = front.Ok ? await reporter.DescribeAsync(front.Value, context.RequestAborted) : front.Problem;
         if (!report.Ok)
             return report.Problem.ToHttpResult();
-        context.Response.Headers.ETag = EntityVersion.ToTag(report.Value.Version);
+
         return TypedResults.Ok(report.Value);
     }
 }

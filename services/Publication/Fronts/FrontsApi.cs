@@ -20,11 +20,13 @@ internal static class FrontsApi
         var all = api.MapGroup("/site/fronts");
         all.MapGet("", (HttpContext context, FrontRequests fronts) => fronts.ListAsync(context))
             .WithSummary("List the fronts: the home page of each edition, and the sections")
+            .Paged(new HostPaging("fronts"))
             .Produces<FrontList>();
 
         var one = all.MapGroup("/{id}").ProducesProblem(404);
         one.MapGet("", (string id, HttpContext context, FrontRequests fronts) => fronts.GetAsync(id, context))
             .WithSummary("Read a front: its draft with backfill, and its live, scheduled and earlier launches")
+            .SendsETag()
             .Produces<FrontReport>();
         one.MapGet("/preview", (string id, int? launch, HttpContext context, FrontRequests fronts) =>
                 fronts.PreviewAsync(id, launch, context)
@@ -44,7 +46,9 @@ internal static class FrontsApi
                 fronts.ConfirmHeadlineAsync(id, context)
             )
             .Accepts<FrontHeadlineRequest>("application/json")
+            .WithMetadata(ApiParameter.IfMatch)
             .WithSummary("Confirm or reword a slot's own headline after its article's has changed; readers get it now")
+            .SendsETag()
             .Produces<FrontReport>()
             .ProducesProblem(409);
         one.MapPost("/launches", (string id, HttpContext context, FrontRequests fronts) =>
@@ -66,6 +70,7 @@ internal static class FrontsApi
         endpoint
             .WithSummary(summary)
             .WithMetadata(ApiParameter.IfMatch with { IsRequired = true })
+            .SendsETag()
             .Produces<FrontReport>()
             .ProducesProblem(409)
             .ProducesProblem(428);

@@ -16,7 +16,10 @@ internal static class LanguagesApi
     public static void MapLanguages(this RouteGroupBuilder api)
     {
         var group = api.MapGroup("/site/languages");
-        group.MapGet("", ListAsync).WithSummary("List the uploaded translations of the interface");
+        group
+            .MapGet("", ListAsync)
+            .Paged(new HostPaging(Key: "language"))
+            .WithSummary("List the uploaded translations of the interface");
         group
             .MapGet("/{id}", DownloadAsync)
             .WithSummary("Get the file to translate for a BCP 47 tag")
@@ -65,6 +68,8 @@ internal static class LanguagesApi
         var check = new LanguageCheck(language.Value, file.Value);
         if (FindProblem(check.Report, await ReadAsync(store, cancellation)) is { } problem)
             return problem.ToHttpResult();
+        if (UnknownFields.NoteInHeader(request.HttpContext, check.Report.Unknown) is { } ignored)
+            return ignored.ToHttpResult();
         var saved = await store.ChangeAsync<LanguagePack>(Kind, language.Value, _ => check.Usable, null, cancellation);
         return saved.Ok ? Results.Ok(check.Report) : saved.Problem.ToHttpResult();
     }

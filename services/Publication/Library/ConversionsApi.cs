@@ -41,6 +41,7 @@ internal static class ConversionsApi
             .WithSummary("Count the pending conversions, and list the failed ones")
             .ProducesProblem(503);
         api.MapGet("/recordings/conversions/held", ListHeldAsync)
+            .Paged(new HostPaging())
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("List the earlier recordings that are not converted, because they would lose content")

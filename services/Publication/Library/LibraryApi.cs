@@ -34,17 +34,17 @@ internal static class LibraryApi
             .WithMetadata(
                 new ApiParameter("q", "Words or parts of words in the file name, caption, credit, alt or keywords."),
                 new ApiParameter("kind", "picture, video, audio or document."),
-                new ApiParameter("filter", "no-alt, rights-ending or rights-ended."),
-                ApiParameter.Limit,
-                ApiParameter.After
+                new ApiParameter("filter", "no-alt, rights-ending or rights-ended.")
             )
+            .Paged(new StorePaging(DefaultLimit: 50, MaxLimit: 500, "[0-9]{17}[0-9a-f]{32}"))
             .Produces<MediaListPage>()
             .ProducesProblem(400)
             .ProducesProblem(503);
         api.MapGet(FilePath, async (string id, HttpRequest request, MediaLibrary library) =>
-                Respond(request, await FindAsync(id, request, library))
+                Respond(await FindAsync(id, request, library))
             )
             .WithSummary("Read a file of the media library")
+            .SendsETag()
             .Produces<MediaItem>()
             .ProducesProblem(404)
             .ProducesProblem(503);
@@ -53,6 +53,7 @@ internal static class LibraryApi
             .Accepts<MediaPatch>("application/merge-patch+json", "application/json")
             .WithSummary("Change the words, the focal point or the end of the right of a file (RFC 7396)")
             .WithMetadata(ApiParameter.IfMatch)
+            .SendsETag()
             .Produces<MediaItem>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -71,11 +72,12 @@ internal static class LibraryApi
 
     private static async Task<IResult> ListAsync(
         HttpRequest request,
+        PageQuery page,
         MediaLibrary library,
         CancellationToken cancellation
     )
     {
-        var query = MediaQuery.Parse(request.Query);
+        var query = MediaQuery.Parse(request.Query, page.After, page.Limit);
         if (!query.Ok)
             return query.Problem.ToHttpResult();
         return Results.Ok(await library.ListAsync(query.Value, RequestActor.GetSections(request), cancellation));
@@ -114,7 +116,7 @@ internal static class LibraryApi
                 rule => patch.ApplyTo(rule, edited.Value.Focus),
                 CancellationToken.None
             );
-        return Respond(request, await FindAsync(id, request, library));
+        return Respond(await FindAsync(id, request, library));
     }
 
     // A rule changes every page with the picture, so the key must be allowed to change all of them.
@@ -154,13 +156,8 @@ internal static class LibraryApi
     private static Task<Result<MediaItem>> FindAsync(string id, HttpRequest request, MediaLibrary library) =>
         library.FindAsync(id, RequestActor.GetSections(request), request.HttpContext.RequestAborted);
 
-    private static IResult Respond(HttpRequest request, Result<MediaItem> item)
-    {
-        if (!item.Ok)
-            return item.Problem.ToHttpResult();
-        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(item.Value.Version);
-        return Results.Ok(item.Value);
-    }
+    private static IResult Respond(Result<MediaItem> item) =>
+        item.Ok ? Results.Ok(item.Value) : item.Problem.ToHttpResult();
 
     // A deleted picture leaves no record in a backup but its missing entry. Files that the backup still has are
     // restored after the removals, and one that an article of this site uses stays.

@@ -11,16 +11,16 @@ internal sealed record MediaQuery(string Text, MediaKind? Kind, string? Filter, 
     public const string RightsEnded = "rights-ended";
 
     private const int MaxText = 200;
-    private const int DefaultLimit = 50;
-    private const int MaxLimit = 500;
 
-    public static Result<MediaQuery> Parse(IQueryCollection query)
+    public static Result<MediaQuery> Parse(IQueryCollection query, string? after, int limit)
     {
-        var (text, kindName, filter, limitText) = (Get("q") ?? "", Get("kind"), Get("filter"), Get("limit"));
+        var text = Get("q") ?? "";
+        var kindName = Get("kind");
+        var filter = Get("filter");
         var kind = Enum.GetValues<MediaKind>()
             .Cast<MediaKind?>()
             .FirstOrDefault(one => string.Equals(one.ToString(), kindName, StringComparison.OrdinalIgnoreCase));
-        var limit = DefaultLimit;
+
         if (text.Length > MaxText)
             return new Problem($"q: give at most {MaxText} characters.")
                 .WithCode("tooLong", ("count", MaxText))
@@ -29,12 +29,7 @@ internal sealed record MediaQuery(string Text, MediaKind? Kind, string? Filter, 
             return new Problem("kind: give picture, video, audio or document.");
         if (filter is not (null or WithoutAlt or RightsEnding or RightsEnded))
             return new Problem($"filter: give {WithoutAlt}, {RightsEnding} or {RightsEnded}.");
-        if (limitText is not null)
-            if (!int.TryParse(limitText, CultureInfo.InvariantCulture, out limit) || limit is < 1 or > MaxLimit)
-                return new Problem($"limit: give a number from 1 to {MaxLimit}.");
-        if (Get("after") is { } after && (after.Length > MaxText || !after.All(char.IsAsciiLetterOrDigit)))
-            return new Problem("after: give the field next of the previous response, or leave it out.");
-        return new MediaQuery(text, kind, filter, Get("after"), limit);
+        return new MediaQuery(text, kind, filter, after, limit);
 
         string? Get(string name) => query[name].ToString().Trim() is { Length: > 0 } value ? value : null;
     }

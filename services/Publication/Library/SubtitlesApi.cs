@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
@@ -16,6 +17,7 @@ internal static class SubtitlesApi
 {
     public static void MapSubtitles(this RouteGroupBuilder api) =>
         api.MapPost("/subtitles", ReadAsync)
+            .ChangesNothing()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .Accepts<byte[]>("text/vtt", "application/x-subrip", "*/*")
             .WithSummary("Convert a file of subtitles to WebVTT")

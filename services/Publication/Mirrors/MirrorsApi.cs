@@ -20,6 +20,7 @@ internal static class MirrorsApi
         api.MapGet("/mirrors", async (MirrorService mirrors, CancellationToken cancellation) =>
                 TypedResults.Ok(await mirrors.ListAsync(cancellation))
             )
+            .Paged(new HostPaging(Key: "host"))
             .WithSummary("List all mirrors, and whether each is enabled and reachable");
         api.MapPut("/mirrors/{host}", PutAsync)
             .AllowDiskReserve()

@@ -16,11 +16,12 @@ internal static class StaticPagesApi
 
     public static void MapStaticPages(this RouteGroupBuilder api)
     {
-        var pages = api.MapGroup("/site/pages").WithTags("Static pages");
+        var pages = api.MapGroup("/site/pages");
         pages
             .MapGet("", async (HttpRequest request, StaticPageEditor editor, CancellationToken cancellation) =>
                 TypedResults.Ok(await editor.ListAsync(RequestActor.GetSections(request), cancellation))
             )
+            .Paged(new HostPaging("pages"))
             .WithSummary("List all static pages in the order of the footer");
         pages
             .MapPost("", (HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
@@ -28,6 +29,7 @@ internal static class StaticPagesApi
             )
             .WithSummary("Add a static page")
             .Accepts<PageRequest>("application/json")
+            .SendsETag()
             .Produces<StaticPageReport>(201)
             .ProducesProblem(400)
             .ProducesProblem(409);
@@ -43,9 +45,10 @@ internal static class StaticPagesApi
         one.MapGet(
                 "",
                 async (string id, HttpRequest request, StaticPageEditor editor, CancellationToken cancellation) =>
-                    Respond(request, await editor.FindAsync(id, RequestActor.GetSections(request), cancellation))
+                    Respond(await editor.FindAsync(id, RequestActor.GetSections(request), cancellation))
             )
             .WithSummary("Read a static page")
+            .SendsETag()
             .Produces<StaticPageReport>();
         one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
                 SaveAsync(id, request, editor, time)
@@ -54,12 +57,14 @@ internal static class StaticPagesApi
             .WithSummary("Change, rename, hide, publish or unpublish a static page")
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<PageRequest>("application/json", "application/merge-patch+json")
+            .SendsETag()
             .Produces<StaticPageReport>()
             .ProducesProblem(400);
         one.MapPost("/merge", MergeAsync)
             .WithSummary("Delete a static page and redirect its URL to another")
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<PageMerge>("application/json")
+            .SendsETag()
             .Produces<StaticPageReport>()
             .ProducesProblem(400);
         one.MapDelete("", DeleteAsync)
@@ -109,7 +114,7 @@ internal static class StaticPagesApi
         var changed = sent.Ok
             ? await change(sent.Value, version > 0 ? version : null, RequestActor.GetSections(request))
             : sent.Problem;
-        return Respond(request, changed, isNew);
+        return Respond(changed, isNew);
     }
 
     private static async Task<IResult> DeleteAsync(
@@ -142,11 +147,11 @@ internal static class StaticPagesApi
     private static IResult Respond(Problem? problem) =>
         problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
 
-    private static IResult Respond(HttpRequest request, Result<StaticPageReport> result, bool isNew = false)
+    private static IResult Respond(Result<StaticPageReport> result, bool isNew = false)
     {
         if (!result.Ok)
             return result.Problem.ToHttpResult();
-        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+
         return isNew
             ? TypedResults.Created($"/api/site/pages/{Uri.EscapeDataString(result.Value.Id)}", result.Value)
             : TypedResults.Ok(result.Value);

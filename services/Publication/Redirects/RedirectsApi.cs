@@ -22,17 +22,18 @@ internal static class RedirectsApi
 
     public static void MapRedirects(this RouteGroupBuilder operators)
     {
-        var redirects = operators.MapGroup("/site/redirects").WithTags("Redirects");
+        var redirects = operators.MapGroup("/site/redirects");
         redirects
             .MapGet("", ListAsync)
             .WithSummary("List redirects by their old URLs; q finds a text in either URL")
-            .WithMetadata(ApiParameter.Limit, ApiParameter.After)
+            .Paged(new StorePaging(DefaultLimit, MaxLimit))
             .Produces<RedirectListPage>()
             .ProducesProblem(400);
         redirects
             .MapPost("", (HttpRequest request, RedirectTable table) => SaveAsync(null, request, table))
             .WithSummary("Add a redirect")
             .Accepts<RedirectRequest>("application/json")
+            .SendsETag()
             .Produces<ListedRedirect>(201)
             .ProducesProblem(400)
             .ProducesProblem(409);
@@ -46,9 +47,10 @@ internal static class RedirectsApi
             .ProducesProblem(413);
         redirects
             .MapGet("/{id}", async (string id, HttpContext context, RedirectTable table) =>
-                Respond(context, await table.FindAsync(id, context.RequestAborted))
+                Respond(await table.FindAsync(id, context.RequestAborted))
             )
             .WithSummary("Read a redirect")
+            .SendsETag()
             .Produces<ListedRedirect>()
             .ProducesProblem(404);
         redirects
@@ -56,6 +58,7 @@ internal static class RedirectsApi
             .WithSummary("Replace a redirect")
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<RedirectRequest>("application/json")
+            .SendsETag()
             .Produces<ListedRedirect>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -70,15 +73,12 @@ internal static class RedirectsApi
 
     private static async Task<IResult> ListAsync(
         string? q,
-        string? after,
-        int? limit,
+        PageQuery query,
         RedirectTable table,
         CancellationToken cancellation
     )
     {
-        if (limit is < 1 or > MaxLimit)
-            return new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult();
-        var page = await table.ListAsync(q, after, limit ?? DefaultLimit, cancellation);
+        var page = await table.ListAsync(q, query.After, query.Limit, cancellation);
         return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
     }
 
@@ -90,7 +90,7 @@ internal static class RedirectsApi
         var saved = sent.Ok
             ? await table.SaveAsync(id, sent.Value, version > 0 ? version : null, context.RequestAborted)
             : sent.Problem;
-        return Respond(context, saved, isNew: id is null);
+        return Respond(saved, isNew: id is null);
     }
 
     private static async Task<IResult> DeleteAsync(string id, HttpContext context, RedirectTable table)
@@ -113,6 +113,8 @@ internal static class RedirectsApi
         var rules = (await LimitedBody.ReadAsync(request, MaxFileBytes, "Split the file.")).Then(file =>
             RedirectFile.Read(DocumentDecoder.Decode(file, request.ContentType))
         );
+        if (UnknownFields.NoteInHeader(request.HttpContext, rules.Value?.IgnoredColumns ?? []) is { } ignored)
+            return ignored.ToHttpResult();
         return rules.Ok
             ? TypedResults.Ok(
                 await importer.ReplaceAsync(rules.Value.Rules, request.HttpContext.RequestAborted) with
@@ -124,11 +126,11 @@ internal static class RedirectsApi
             : rules.Problem.ToHttpResult();
     }
 
-    private static IResult Respond(HttpContext context, Result<ListedRedirect> result, bool isNew = false)
+    private static IResult Respond(Result<ListedRedirect> result, bool isNew = false)
     {
         if (!result.Ok)
             return result.Problem.ToHttpResult();
-        context.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+
         return isNew
             ? TypedResults.Created($"/api/site/redirects/{result.Value.Id}", result.Value)
             : TypedResults.Ok(result.Value);

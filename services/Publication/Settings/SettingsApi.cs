@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
@@ -31,32 +32,43 @@ internal static class SettingsApi
     {
         var api = operators.MapGroup("/site");
         api.MapGet("/settings", async (SettingsEditor editor, HttpContext context) =>
-                Respond(context, await editor.ReadAsync(context.RequestAborted))
+                Respond(await editor.ReadAsync(context.RequestAborted))
             )
             .WithSummary("Read the site's settings, and which of them the configuration fixes")
+            .SendsETag()
             .Produces<SettingsVersion>();
         api.MapPatch("/settings", ChangeAsync)
             .Audit("settings.changed")
             .Accepts<SiteSettings>("application/json", "application/merge-patch+json")
             .WithSummary("Change settings at once; each field replaces its setting, and null resets it")
             .WithMetadata(ApiParameter.IfMatch)
+            .SendsETag()
             .Produces<SettingsVersion>()
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapPost("/settings/preview", PreviewAsync)
+            .ChangesNothing()
             .Accepts<SiteSettings>("application/json")
             .WithSummary("Render the page at a path with changed settings; nothing is stored")
             .Produces<SettingsPreview>()
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapGet("/settings/versions", ListAsync)
+            .Paged(
+                new StorePaging(DefaultLimit, MaxLimit, StorePaging.Number)
+                {
+                    HasNextField = false,
+                    Replaces = "before",
+                }
+            )
             .WithSummary("List the versions of the settings, the newest first")
             .Produces<IReadOnlyList<SettingsVersion>>()
             .ProducesProblem(400);
         api.MapGet("/settings/versions/{version}", async (int version, SettingsEditor editor, HttpContext context) =>
-                Respond(context, await editor.FindAsync(version, context.RequestAborted))
+                Respond(await editor.FindAsync(version, context.RequestAborted))
             )
             .WithSummary("Read a version of the settings")
+            .SendsETag()
             .Produces<SettingsVersion>()
             .ProducesProblem(404);
         api.MapPost("/settings/versions/{version}/restore", (int version, SettingsEditor editor, HttpContext context) =>
@@ -65,6 +77,7 @@ internal static class SettingsApi
             .Audit("settings.restored")
             .WithSummary("Make a new version of the settings with the values of an earlier one")
             .WithMetadata(ApiParameter.IfMatch)
+            .SendsETag()
             .Produces<SettingsVersion>()
             .ProducesProblem(400)
             .ProducesProblem(404);
@@ -100,21 +113,25 @@ internal static class SettingsApi
         Func<string, int, Task<Result<SettingsVersion>>> save
     ) =>
         Respond(
-            context,
             EntityVersion.Parse(context.Request.Headers.IfMatch) is { } version
                 ? await save(RequestActor.GetName(context.Request), version)
                 : new Problem("If-Match: send the ETag of GET /api/site/settings as it was, for example \"5\".")
         );
 
     private static async Task<IResult> ListAsync(
+        int? before,
+        PageQuery page,
         SettingsEditor editor,
-        CancellationToken cancellation,
-        int? before = null,
-        int limit = DefaultLimit
-    ) =>
-        limit is < 1 or > MaxLimit ? new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult()
-        : before < 1 ? new Problem("before: give the number of a version.").ToHttpResult()
-        : TypedResults.Ok(await editor.ListAsync(before ?? int.MaxValue, limit, cancellation));
+        CancellationToken cancellation
+    )
+    {
+        if (before < 1)
+            return new Problem("before: give the number of a version.").ToHttpResult();
+        var found = await editor.ListAsync(page.AfterNumber ?? before ?? int.MaxValue, page.Limit + 1, cancellation);
+        if (found.Count > page.Limit)
+            page.LinkTo($"{found[page.Limit - 1].Version}");
+        return TypedResults.Ok(found.Take(page.Limit).ToList());
+    }
 
     private static async Task<IResult> UploadAsync(HttpRequest request, LogoStore logos)
     {
@@ -164,11 +181,6 @@ internal static class SettingsApi
             }
         });
 
-    private static IResult Respond(HttpContext context, Result<SettingsVersion> result)
-    {
-        if (!result.Ok)
-            return result.Problem.ToHttpResult();
-        context.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
-        return TypedResults.Ok(result.Value);
-    }
+    private static IResult Respond(Result<SettingsVersion> result) =>
+        result.Ok ? TypedResults.Ok(result.Value) : result.Problem.ToHttpResult();
 }

@@ -49,7 +49,8 @@ internal sealed class SponsorEditor(
         string? id,
         Sponsor sent,
         int? version,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        string? newId = null
     )
     {
         if (id is null && (await store.ListAsync(Kind, "", MaxSponsors, cancellation)).Count == MaxSponsors)
@@ -57,7 +58,12 @@ internal sealed class SponsorEditor(
                 $"A site can have {MaxSponsors:N0} sponsors. Delete some that have ended.",
                 409
             ).WithCode("limitReached", ("count", MaxSponsors));
-        var cleaned = Clean(sent with { Id = id ?? RandomNumberGenerator.GetHexString(12, lowercase: true) });
+        var cleaned = Clean(
+            sent with
+            {
+                Id = id ?? newId?[..12] ?? RandomNumberGenerator.GetHexString(12, lowercase: true),
+            }
+        );
         if (cleaned.Value is not { } sponsor)
             return cleaned.Problem!;
         if (sent.Picture is { } chosen)

@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Sponsors;
 
@@ -9,25 +10,29 @@ internal static class SponsorsApi
 {
     public static void MapSponsors(this RouteGroupBuilder api)
     {
-        var all = api.MapGroup("/site/sponsors").WithTags("Sponsors");
+        var all = api.MapGroup("/site/sponsors");
         all.MapGet("", (SponsorEditor editor, CancellationToken cancellation) => editor.ListAsync(cancellation))
+            .Paged(new HostPaging(Key: "sponsor.id"))
             .WithSummary("List the sponsors with their views and clicks");
         all.MapPost("", (HttpRequest request, SponsorEditor editor) => SaveAsync(null, request, editor))
             .WithSummary("Add a sponsor")
             .Accepts<Sponsor>("application/json")
+            .SendsETag()
             .Produces<SponsorReport>(201)
             .ProducesProblem(400)
             .ProducesProblem(409);
         var one = all.MapGroup("/{id}").ProducesProblem(404);
-        one.MapGet("", async (string id, HttpRequest request, SponsorEditor editor, CancellationToken cancellation) =>
-                Respond(request, await editor.FindAsync(id, cancellation))
+        one.MapGet("", async (string id, SponsorEditor editor, CancellationToken cancellation) =>
+                Respond(await editor.FindAsync(id, cancellation))
             )
             .WithSummary("Read a sponsor")
+            .SendsETag()
             .Produces<SponsorReport>();
         one.MapPut("", (string id, HttpRequest request, SponsorEditor editor) => SaveAsync(id, request, editor))
             .WithSummary("Replace a sponsor")
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<Sponsor>("application/json")
+            .SendsETag()
             .Produces<SponsorReport>()
             .ProducesProblem(400);
         one.MapDelete("", DeleteAsync).WithSummary("Delete a sponsor").WithMetadata(ApiParameter.IfMatch).Produces(204);
@@ -39,9 +44,15 @@ internal static class SponsorsApi
             return EntityVersion.Unreadable.ToHttpResult();
         var sent = await RequestBody.ReadJsonAsync<Sponsor>(request);
         var saved = sent.Ok
-            ? await editor.SaveAsync(id, sent.Value, version > 0 ? version : null, request.HttpContext.RequestAborted)
+            ? await editor.SaveAsync(
+                id,
+                sent.Value,
+                version > 0 ? version : null,
+                request.HttpContext.RequestAborted,
+                Idempotency.FindId(request.HttpContext)
+            )
             : sent.Problem;
-        return Respond(request, saved, isNew: id is null);
+        return Respond(saved, isNew: id is null);
     }
 
     private static async Task<IResult> DeleteAsync(string id, HttpRequest request, SponsorEditor editor)
@@ -52,11 +63,11 @@ internal static class SponsorsApi
         return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
     }
 
-    private static IResult Respond(HttpRequest request, Result<SponsorReport> result, bool isNew = false)
+    private static IResult Respond(Result<SponsorReport> result, bool isNew = false)
     {
         if (!result.Ok)
             return result.Problem.ToHttpResult();
-        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(result.Value.Version);
+
         return isNew
             ? TypedResults.Created($"/api/site/sponsors/{result.Value.Sponsor.Id}", result.Value)
             : TypedResults.Ok(result.Value);

@@ -51,22 +51,22 @@ internal static class TermsApi
     {
         var path = "/site/" + plural;
         MapPhoto(api, kind, path + "/{id}/photo", one);
-        api.MapGet(
-                path,
-                (string? text, string? after, string? limit, TermCatalog catalog, CancellationToken cancellation) =>
-                    ListAsync(catalog, kind, text, after, limit, cancellation)
+        api.MapGet(path, (string? text, PageQuery page, TermCatalog catalog, CancellationToken cancellation) =>
+                ListAsync(catalog, kind, text, page, cancellation)
             )
             .RequireScope(KeyScope.Read)
-            .WithMetadata(ApiParameter.Limit, ApiParameter.After, new ApiParameter("text", "A part of the name."))
+            .Paged(new StorePaging(DefaultLimit, MaxLimit, StorePaging.Number))
+            .WithMetadata(new ApiParameter("text", "A part of the name."))
             .WithSummary($"List {plural} with their numbers of articles, and the renames and merges under way")
             .Produces<TermListPage>()
             .ProducesProblem(400)
             .ProducesProblem(503);
         api.MapGet(path + "/{id}", async (string id, HttpContext context, TermCatalog catalog) =>
-                Respond(context.Request, await catalog.FindAsync(kind, ParseKey(kind, id), context.RequestAborted))
+                Respond(await catalog.FindAsync(kind, ParseKey(kind, id), context.RequestAborted))
             )
             .RequireScope(KeyScope.Read)
             .WithSummary($"Read {one}")
+            .SendsETag()
             .Produces<TermReport>()
             .ProducesProblem(404)
             .ProducesProblem(503);
@@ -76,14 +76,15 @@ internal static class TermsApi
                 var created = change.Ok
                     ? await editor.CreateAsync(kind, change.Value, RequestActor.GetSections(request))
                     : change.Problem;
-                var response = Respond(request, created);
+
                 return created.Ok
                     ? Results.Created($"/api{path}/{Uri.EscapeDataString(created.Value.Id)}", created.Value)
-                    : response;
+                    : created.Problem.ToHttpResult();
             })
             .RequireScope(KeyScope.Write)
             .Accepts<TermChange>("application/json")
             .WithSummary($"Create {one}")
+            .SendsETag()
             .Produces<TermReport>(201)
             .ProducesProblem(400)
             .ProducesProblem(409)
@@ -110,7 +111,7 @@ internal static class TermsApi
                 (
                     EntityVersion.Parse(request.Headers.IfMatch) is { } version
                         ? await editor.DeleteAsync(kind, ParseKey(kind, id), version, RequestActor.GetSections(request))
-                        : Unreadable
+                        : EntityVersion.Unreadable
                 )?.ToHttpResult() ?? Results.NoContent()
             )
             .RequireScope(KeyScope.Write)
@@ -122,13 +123,12 @@ internal static class TermsApi
             .ProducesProblem(412);
     }
 
-    private static Problem Unreadable => new("If-Match: send the ETag as it was, for example \"5\".");
-
     private static RouteHandlerBuilder DescribeChange(this RouteHandlerBuilder endpoint, string summary) =>
         endpoint
             .RequireScope(KeyScope.Write)
             .WithMetadata(ApiParameter.IfMatch)
             .WithSummary(summary)
+            .SendsETag()
             .Produces<TermReport>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -142,22 +142,16 @@ internal static class TermsApi
         TermCatalog catalog,
         TermKind kind,
         string? text,
-        string? after,
-        string? limit,
+        PageQuery query,
         CancellationToken cancellation
     )
     {
-        var (skip, take) = (0, DefaultLimit);
-        if (!string.IsNullOrEmpty(after) && (!int.TryParse(after, out skip) || skip < 0))
-            return new Problem("after: give the value of next from the page before.").ToHttpResult();
-        if (!string.IsNullOrEmpty(limit) && (!int.TryParse(limit, out take) || take is < 1 or > MaxLimit))
-            return new Problem($"limit: give a number from 1 to {MaxLimit}.").ToHttpResult();
         if (text?.Length > MaxText)
             return new Problem($"text: give at most {MaxText} characters.")
                 .WithCode("tooLong", ("count", MaxText))
                 .At("text")
                 .ToHttpResult();
-        var page = await catalog.ListAsync(kind, text ?? "", skip, take, cancellation);
+        var page = await catalog.ListAsync(kind, text ?? "", query.AfterNumber ?? 0, query.Limit, cancellation);
         return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
     }
 
@@ -176,17 +170,11 @@ internal static class TermsApi
         Func<string, int, string?, Task<Result<TermReport>>> change
     ) =>
         Respond(
-            request,
             EntityVersion.Parse(request.Headers.IfMatch) is { } version
                 ? await change(ParseKey(kind, id), version, RequestActor.GetSections(request))
-                : Unreadable
+                : EntityVersion.Unreadable
         );
 
-    private static IResult Respond(HttpRequest request, Result<TermReport> term)
-    {
-        if (!term.Ok)
-            return term.Problem.ToHttpResult();
-        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(term.Value.Version!.Value);
-        return TypedResults.Ok(term.Value);
-    }
+    private static IResult Respond(Result<TermReport> term) =>
+        term.Ok ? TypedResults.Ok(term.Value) : term.Problem.ToHttpResult();
 }

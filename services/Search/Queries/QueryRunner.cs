@@ -86,7 +86,7 @@ internal static class QueryRunner
     )
     {
         var isRanked = request.Order == SearchOrder.Relevance;
-        var firstHit = (request.Page - 1) * pageSize;
+        var firstHit = request.Skipped ?? (request.Page - 1) * pageSize;
         var rescoreQuery = isRanked && firstHit < RescoredCount ? parsedQuery.CreateRescoreQuery() : null;
         var found = await index.RankAsync(
             query,

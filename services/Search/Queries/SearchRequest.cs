@@ -20,7 +20,13 @@ internal sealed record SearchRequest(
     /// <summary>Highest page number, which limits results to 10,000 articles.</summary>
     public const int LastPage = 500;
 
+    /// <summary>The most hits that all pages of a search give together.</summary>
+    public const int MaxHits = LastPage * PageSize;
+
     private const int MaxLength = 400;
+
+    /// <summary>The number of hits before the first one to return; null for those of the pages before.</summary>
+    public int? Skipped { get; init; }
 
     /// <summary>Parses the query string. The problem says what to change.</summary>
     public static Result<SearchRequest> Parse(IQueryCollection parameters)

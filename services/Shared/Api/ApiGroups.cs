@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Broadsheet.Api.Retries;
 
 namespace Broadsheet.Api;
 
@@ -22,9 +23,7 @@ public static class ApiGroups
         {
             var api = root.MapGroup("/api").RequireAuthorization(KeyPolicy).ProducesProblem(401).ProducesProblem(403);
             api.AcceptUnlabelledJson();
-            api.AddEndpointFilter(
-                async (invocation, next) => UnknownFields.Report(invocation.HttpContext, await next(invocation))
-            );
+            api.HonourIdempotencyKeys(RequestActor.Identify).ApplyConventions();
             api.AddEndpointFilter(RightsFilter.InvokeAsync);
             return api;
         });

@@ -30,6 +30,7 @@ public static class ModuleSettingsApi
                 Respond<T>(request, await store.ReadAsync(settings.Name, request.HttpContext.RequestAborted))
             )
             .WithSummary($"Read the settings of {settings.Name}")
+            .SendsETag(field: null)
             .Produces<T>();
         api.MapPatch(path, async (HttpRequest request, ModuleSettingsClient store) =>
                 Respond<T>(request, await ChangeAsync(request, store, settings))
@@ -37,7 +38,7 @@ public static class ModuleSettingsApi
             .Audit("settings.changed")
             .Accepts<T>("application/json", "application/merge-patch+json")
             .WithSummary($"Change settings of {settings.Name}; each field replaces its setting, and null resets it")
-            .WithMetadata(ApiParameter.IfMatch)
+            .Versioned(field: null)
             .Produces<T>()
             .ProducesProblem(400);
     }

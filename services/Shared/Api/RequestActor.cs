@@ -1,3 +1,4 @@
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Microsoft.AspNetCore.Http;
@@ -24,6 +25,13 @@ public static class RequestActor
         {
             IsReviewed = IsReviewed(request),
         };
+    }
+
+    /// <summary>The client to which the stored responses of a request belong.</summary>
+    public static IdempotentCaller Identify(HttpContext context)
+    {
+        var key = context.Features.Get<ApiKeyRecord>()!;
+        return new($"{key.ShortId()} {OnBehalfOf.Read(context.Request)?.Name}", $"{key.Scopes}/{key.Sections}");
     }
 
     /// <summary>The sections to which the key is limited, see <see cref="Site.SectionLimit"/>.</summary>

@@ -27,16 +27,16 @@ public static class RequestBody
         var bytes = await ReadBytesAsync(request);
         var site = request.HttpContext.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value;
         var parsed = bytes.Then(json => JsonInput.Parse<T>(json, site.FindZone()));
-        if (!parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(bytes.Value).Value is not { } fields)
+        if (!parsed.Ok || JsonInput.Parse<object>(bytes.Value).Value is not JsonElement body)
             return parsed;
-        var hiding = UnknownFields.Note<T>(request.HttpContext, fields).FirstOrDefault(HidingField.Matches).Key;
-        return
-            isContent && hiding is not null && EndpointRights.Find(request.HttpContext).Effect == EndpointEffect.Public
-            ? new Problem(
+        var ignored = UnknownFields.Note<T>(request.HttpContext, body);
+        var hiding = UnknownFields.ListNoted(request.HttpContext).FirstOrDefault(HidingField.Matches).Key;
+        if (isContent && hiding is not null && EndpointRights.Find(request.HttpContext).Effect == EndpointEffect.Public)
+            return new Problem(
                 $"{hiding}: this endpoint has no such field, so nothing would be hidden. Nothing was changed. "
                     + "/api/openapi.json lists its fields."
-            )
-            : parsed;
+            );
+        return ignored ?? parsed;
     }
 
     /// <summary>Reads the body as JSON. An empty body counts as an empty object.</summary>

@@ -76,10 +76,6 @@ public sealed class ModuleClient(
         return (string?)health["version"] ?? "";
     }
 
-    /// <summary>The OpenAPI document of a service's part of the API.</summary>
-    public Task<Result<JsonObject>> ReadDescriptionAsync(ModuleManifest service) =>
-        GetAsync<JsonObject>(GetUrl(service, ModuleHost.DescriptionPath), default);
-
     /// <summary>The request that passes one of the API on to the same path of a service.</summary>
     public ForwardedRequest CreateApiRequest(HttpRequest request, ModuleManifest service) =>
         // Below the 30 s for which the gateway waits.

@@ -4,23 +4,29 @@ using Broadsheet.Contracts;
 
 namespace Broadsheet.Web;
 
-/// <summary>Finds the unknown fields below the top level of a request, which reading it drops without a word.</summary>
+/// <summary>Finds the unknown fields of a request, which reading it drops without a word.</summary>
 public static class NestedFields
 {
     private const int MaxCount = 20;
 
     /// <summary>The paths of the first of them, such as <c>pictures[0].captoin</c>.</summary>
-    public static IReadOnlyList<string> ListUnknown<T>(Dictionary<string, JsonElement> fields)
+    public static IReadOnlyList<string> ListUnknown<T>(JsonElement body)
     {
         var type = JsonSerializerOptions.Web.GetTypeInfo(typeof(T));
-        return
-        [
-            .. fields
-                .SelectMany(field =>
-                    FindProperty(type, field.Key) is { } known ? List(known, field.Value, field.Key) : []
-                )
-                .Take(MaxCount),
-        ];
+        var isObject = type.Kind == JsonTypeInfoKind.Object && body.ValueKind == JsonValueKind.Object;
+        return [.. (isObject ? ListInRoot(type, body) : List(typeof(T), body, "")).Take(MaxCount)];
+    }
+
+    // A type with extension data keeps its own unknown fields, but not those of its parts.
+    private static IEnumerable<string> ListInRoot(JsonTypeInfo type, JsonElement body)
+    {
+        var fields = body.EnumerateObject().Select(field => (field, Known: FindProperty(type, field.Name))).ToList();
+        var nested = fields.SelectMany(one =>
+            one.Known is null ? [] : List(one.Known, one.field.Value, one.field.Name)
+        );
+        if (type.Properties.Any(property => property.IsExtensionData))
+            return nested;
+        return fields.Where(one => one.Known is null).Select(one => one.field.Name).Concat(nested);
     }
 
     private static JsonPropertyInfo? FindProperty(JsonTypeInfo type, string name) =>

@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Social.Sending;
@@ -15,6 +16,7 @@ internal static class SocialApi
         api.MapGet("/social/accounts", (AccountDesk desk, CancellationToken cancellation) =>
                 desk.ListAsync(cancellation)
             )
+            .Paged(new HostPaging())
             .WithSummary("List the social accounts");
         api.MapPost("/social/accounts", (HttpRequest request, AccountDesk desk) => SaveAsync(null, request, desk))
             .Audit("social.saved")
@@ -47,9 +49,14 @@ internal static class SocialApi
     public static void MapSocialPosts(this RouteGroupBuilder api)
     {
         var article = api.MapGroup("/social/articles/{id}").ProducesProblem(404);
-        article.MapGet("", ListAsync).WithSummary("List an article's social posts").Produces<List<SocialPostReport>>();
+        article
+            .MapGet("", ListAsync)
+            .Paged(new HostPaging(Key: "account"))
+            .WithSummary("List an article's social posts")
+            .Produces<List<SocialPostReport>>();
         article
             .MapPost("/preview", PreviewAsync)
+            .ChangesNothing()
             .AllowDiskReserve()
             .Accepts<Article>(Json)
             .WithSummary("List the social posts that the article of a preview would get")
@@ -65,6 +72,7 @@ internal static class SocialApi
             .ProducesProblem(409);
         article
             .MapPost("/posts/{account}", OrderAsync)
+            .RunsAtMostOnce()
             .AllowDiskReserve()
             .Accepts<SocialOrder>(Json)
             .WithSummary("Send, replace or delete a social post, or settle an unknown outcome")

@@ -47,7 +47,7 @@ internal sealed class NotesModule(string service)
     {
         if (Manifest.Service == Manifest.Name)
             builder.AddDatabase(Manifest.Service);
-        builder.AddApi();
+        builder.AddApi(Manifest.Service);
         builder.Services.AddDocuments(Manifest.Service, Schema);
         builder.Services.AddJob(services =>
             (new("note-expiry", TimeSpan.FromHours(1)), stopping =>

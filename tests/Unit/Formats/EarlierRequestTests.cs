@@ -91,5 +91,5 @@ public sealed class EarlierRequestTests
         ArticleRequest.ParseStrictly(Encoding.UTF8.GetBytes(json), null).Value;
 
     private static IReadOnlyList<string> ListIgnored(string json) =>
-        NestedFields.ListUnknown<ArticleRequest>(JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(json)!);
+        NestedFields.ListUnknown<ArticleRequest>(JsonSerializer.Deserialize<JsonElement>(json));
 }

@@ -105,16 +105,16 @@ internal sealed class ArticleEditSender(
             if (edited.Value is { } state)
             {
                 state = ResponseRedactor.RedactState(request, state, edit.Value.Note);
-                state = state with { Notice = ChangeReport.JoinNotices([state.Notice, .. changes]) };
-                request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(state.Article.Version);
+                state = state with { Notices = ChangeNotice.Append(state.Notices, changes) };
+
                 return TypedResults.Ok(
                     whole is null
                         ? state
                         : state with
                         {
                             Ignored = ArticleStatement.FindIgnored(whole),
-                            Notice = ChangeReport.JoinNotices(
-                                state.Notice,
+                            Notices = ChangeNotice.Append(
+                                state.Notices,
                                 ArticleNormalizer.DescribeExcessMedia(whole.ToDraft())
                             ),
                         }
@@ -163,7 +163,7 @@ internal sealed class ArticleEditSender(
         return edited.Then<ArticleState>(state =>
             state with
             {
-                Notice = ChangeReport.JoinNotices([state.Notice, report.Notice, late, .. attached.Changes]),
+                Notices = ChangeNotice.Append(state.Notices, [report.Notice, late, .. attached.Changes]),
             }
         );
     }

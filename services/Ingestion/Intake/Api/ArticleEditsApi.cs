@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
@@ -22,6 +23,7 @@ internal static class ArticleEditsApi
             .WithSummary(
                 "Change single fields of an article (RFC 7396); If-Match rejects the change if a newer version exists"
             )
+            .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -31,12 +33,14 @@ internal static class ArticleEditsApi
             .AllowDiskReserve()
             .Accepts<NoteRequest>("application/json")
             .WithSummary("Add a note for readers: a correction, clarification, update or retraction")
+            .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/plans", PlanAsync)
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Schedule a change: the fields to change, the time, and the plan that it replaces")
+            .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);
@@ -74,7 +78,11 @@ internal static class ArticleEditsApi
                     .WithCode("timePassed")
                     .At("time")
         );
-        return edit.Ok ? await sender.PatchAsync(id, request, edit.Value) : edit.Problem.ToHttpResult();
+        if (!edit.Ok)
+            return edit.Problem.ToHttpResult();
+        // A repetition replaces the plan of an attempt that was interrupted.
+        var replaces = edit.Value.Replaces ?? Idempotency.FindId(request.HttpContext);
+        return await sender.PatchAsync(id, request, edit.Value with { Replaces = replaces });
     }
 
     private static async Task<IResult> MovePlanAsync(string id, string plan, string? time, HttpRequest request) =>

@@ -63,6 +63,11 @@ internal static class ArticleLinesApi
     )
     {
         var cancellation = request.HttpContext.RequestAborted;
+        // Each line is another article, so a version of one means nothing.
+        string[] conditions = ["If-Match", "If-None-Match"];
+        var unused = Array.FindAll(conditions, request.Headers.ContainsKey);
+        if (UnknownFields.NoteInHeader(request.HttpContext, unused) is { } ignored)
+            return ignored.ToHttpResult();
         var by = RequestActor.GetName(request);
         var answers = new List<ArticleLineResult>();
         var batch = new ArticleLineBatch(
@@ -89,7 +94,7 @@ internal static class ArticleLinesApi
                     answers.Add(Refuse(number, TooSlow));
                     break;
                 }
-                var parsed = line is null ? LineTooLong : ArticleRequest.Parse(line, site.Value.TimeZone);
+                var parsed = line is null ? LineTooLong : Parse(request, line, site.Value.TimeZone);
                 var article = parsed.Then(sent =>
                     PendingArticleFactory.Create(
                         sent,
@@ -126,6 +131,18 @@ internal static class ArticleLinesApi
         return answers.Count > 0
             ? new LinesResult(answers)
             : new Problem("The body is empty. Send an article as one line of JSON each.").ToHttpResult();
+    }
+
+    // Finding the unknown fields at every depth means reading a line twice, which a bulk import should not pay for.
+    private static Result<ArticleRequest> Parse(HttpRequest request, byte[] line, string? timeZone)
+    {
+        if (!UnknownFields.IsStrict(request))
+            return ArticleRequest.Parse(line, timeZone);
+        return ArticleStatement
+            .Parse(line, timeZone)
+            .Then<ArticleRequest>(sent =>
+                UnknownFields.RejectIfStrict(request, ArticleStatement.ListUnused(sent)) ?? Result.Success(sent)
+            );
     }
 
     private static ArticleLineResult Refuse(int line, Problem problem) =>

@@ -42,17 +42,19 @@ internal static class ArticleReadApi
                 new ApiParameter("by", "The key, person or source that made the current version."),
                 new ApiParameter("source", "Name of a source."),
                 new ApiParameter("text", "Text that headline or body contains."),
-                ApiParameter.Since,
-                ApiParameter.Limit,
-                ApiParameter.After
+                ApiParameter.Since
             )
+            .Paged(new StorePaging(DefaultLimit: 50, MaxLimit: 500))
             .Produces<ArticleListPage>();
         Forward(HttpMethods.Get, "/articles/{id}/versions", "/articles/{0}/versions")
             .WithSummary("List the version history of an article: time, author and reason")
-            .WithMetadata(ApiParameter.Limit, new ApiParameter("after", "Only later versions.", IsInteger: true))
+            .WithMetadata(new ApiParameter("after", "Only later versions than this one.", IsInteger: true))
+            // Storage sets the link.
+            .Paged(new StorePaging(DefaultLimit: null, MaxLimit: 500, StorePaging.Number) { HasNextField = false })
             .Produces<ListedVersion[]>();
         Forward(HttpMethods.Get, "/articles/{id}/versions/{item}", "/articles/{0}/versions/{1}")
             .WithSummary("Read one version of an article")
+            .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>();
         Forward(HttpMethods.Get, "/articles/{id}/diff", "/articles/{0}/diff")
             .WithSummary("Compare two versions, from and to; as HTML with Accept: text/html")
@@ -63,6 +65,7 @@ internal static class ArticleReadApi
             .Produces<VersionDifference>();
         Forward(HttpMethods.Get, "/articles/{id}/plans", "/articles/{0}/plans")
             .WithSummary("List scheduled changes")
+            .Paged(new HostPaging())
             .Produces<ListedPlan[]>();
         Forward(HttpMethods.Delete, "/articles/{id}/plans/{plan}", "/articles/{0}/plans/{1}")
             .WithSummary("Cancel a scheduled change")
@@ -70,6 +73,7 @@ internal static class ArticleReadApi
             .Produces(204);
         Forward(HttpMethods.Get, "/articles/{id}/proposals", "/articles/{0}/proposals")
             .WithSummary("List proposals: updates from sources that await an editor's review")
+            .Paged(new HostPaging())
             .Produces<ListedProposal[]>();
         MapChange("proposals", "item").WithSummary("Read the article as a proposal would make it, and the difference");
         MapChange("plans", "plan")
@@ -85,10 +89,11 @@ internal static class ArticleReadApi
             .Produces(204);
         Forward(HttpMethods.Get, "/articles/{id}/posts", "/articles/{0}/posts")
             .WithSummary("List the posts of a live blog, the newest first, withdrawn ones included")
-            .WithMetadata(ApiParameter.Limit, ApiParameter.After)
+            .Paged(new StorePaging(DefaultLimit: 50, MaxLimit: 500))
             .Produces<PostListPage>();
         Forward(HttpMethods.Get, "/articles/{id}/posts/{post}", "/articles/{0}/posts/{1}")
             .WithSummary("Read one post of a live blog")
+            .SendsETag(field: null)
             .Produces<LivePost>();
         Forward(HttpMethods.Get, "/export", "/articles/export")
             .Declare(SectionReach.Handler)

@@ -54,7 +54,7 @@ internal static class ArticleStatement
             Ignored = FindIgnored(sent),
             Cleared = report.Cleared,
             Plan = report.Plan,
-            Notice = ChangeReport.JoinNotices(report.Notice, ArticleNormalizer.DescribeExcessMedia(sent.ToDraft())),
+            Notices = ChangeNotice.Append(report.Notices, ArticleNormalizer.DescribeExcessMedia(sent.ToDraft())),
         };
         return TypedResults.Accepted(
             $"/api/articles/{article.Id}",
@@ -62,20 +62,28 @@ internal static class ArticleStatement
         );
     }
 
+    /// <summary>Reads the article of a request, and names what is ignored in the header of its response.</summary>
+    internal static Result<ArticleRequest> Parse(HttpRequest request, byte[] json, string? timeZone) =>
+        Parse(json, timeZone)
+            .Then<ArticleRequest>(sent =>
+                UnknownFields.NoteInHeader(request.HttpContext, ListUnused(sent)) ?? Result.Success(sent)
+            );
+
     /// <summary>Reads an article whose response will name its unknown fields, the nested ones too.</summary>
     internal static Result<ArticleRequest> Parse(byte[] json, string? timeZone)
     {
         var parsed = ArticleRequest.Parse(json, timeZone);
-        if (
-            parsed.Value is not { } sent
-            || JsonInput.Parse<Dictionary<string, JsonElement>>(json).Value is not { } fields
-        )
+        if (parsed.Value is not { } sent || JsonInput.Parse<object>(json).Value is not JsonElement body)
             return parsed;
         var unknown = new Dictionary<string, JsonElement>(sent.Unknown ?? []);
-        foreach (var path in NestedFields.ListUnknown<ArticleRequest>(fields))
+        foreach (var path in NestedFields.ListUnknown<ArticleRequest>(body))
             unknown.TryAdd(path, default);
         return sent with { Unknown = unknown };
     }
+
+    /// <summary>The fields that are unknown, and those whose value cannot be used or is used only in part.</summary>
+    internal static IReadOnlyList<string> ListUnused(ArticleRequest sent) =>
+        [.. FindIgnored(sent) ?? [], .. ArticleNormalizer.ListUnusableFields(sent.ToDraft())];
 
     /// <summary>Names of members that were not read; null if there are none.</summary>
     internal static IReadOnlyList<string>? FindIgnored(ArticleRequest sent)

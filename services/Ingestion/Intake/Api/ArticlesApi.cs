@@ -16,6 +16,9 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// <summary>Endpoints for articles: send them and follow their progress.</summary>
 internal static class ArticlesApi
 {
+    /// <summary>The field of an <see cref="ArticleState"/> that is its ETag.</summary>
+    public const string VersionField = "article.version";
+
     public static void MapArticles(this RouteGroupBuilder api)
     {
         api.MapPost("/articles", PostAsync)
@@ -28,7 +31,8 @@ internal static class ArticlesApi
                 "application/jsonl"
             )
             .WithSummary("Publish or correct an article, or many: one per line as application/x-ndjson")
-            .WithMetadata(ApiParameter.IfMatch, ApiParameter.IfNoneMatch)
+            .Versioned(VersionField)
+            .WithMetadata(ApiParameter.IfNoneMatch)
             .Produces<AcceptedArticle>(202)
             .Produces<ArticleState>(200)
             .ProducesProblem(400)
@@ -40,12 +44,13 @@ internal static class ArticlesApi
             .AllowDiskReserve()
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Replace a stored article as a whole; If-Match rejects the change if a newer version exists")
-            .WithMetadata(ApiParameter.IfMatch)
+            .Versioned(VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404)
             .ProducesProblem(412);
         api.MapGet("/articles/{id}", GetAsync)
+            .SendsETag(field: null)
             .WithSummary("Read an article with its state, version and receipts")
             .ProducesProblem(404);
     }
@@ -92,7 +97,7 @@ internal static class ArticlesApi
     }
 
     private static async Task<Result<ArticleRequest>> ReadAsync(HttpRequest request, SiteOptions site) =>
-        (await RequestBody.ReadBytesAsync(request)).Then(body => ArticleStatement.Parse(body, site.TimeZone));
+        (await RequestBody.ReadBytesAsync(request)).Then(body => ArticleStatement.Parse(request, body, site.TimeZone));
 
     private static async Task<Results<Ok<ArticleReceipts>, ProblemHttpResult>> GetAsync(
         string id,

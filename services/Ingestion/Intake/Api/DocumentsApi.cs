@@ -76,9 +76,14 @@ internal static class DocumentsApi
         );
         if (!document.Ok || document.Value.Items.Count == 0)
             return (document.Problem ?? new Problem(document.Value!.Dropped[0])).ToHttpResult();
+        if (RejectDropped(request, document.Value.Dropped) is { } incomplete)
+            return incomplete.ToHttpResult();
         var stored = await attachedPictures.StoreAsync(document.Value, cancellation);
         return await AcceptAsync(request, stored, intake, deliveries, site.Value, options.Value, time, cancellation);
     }
+
+    private static Problem? RejectDropped(HttpRequest request, IReadOnlyList<string> dropped) =>
+        dropped is [var reason, ..] ? UnknownFields.RejectIfStrict(request, ["dropped"])?.Prefix(reason + " ") : null;
 
     private static async Task<Results<Accepted<AcceptedDocument>, ProblemHttpResult>> AcceptAsync(
         HttpRequest request,
@@ -96,6 +101,8 @@ internal static class DocumentsApi
             pending = await SectionFilter.CheckDocumentAsync(request, pending.Value);
         if (!pending.Ok)
             return pending.Problem.ToHttpResult();
+        if (RejectDropped(request, pending.Value.Dropped) is { } incomplete)
+            return incomplete.ToHttpResult();
         var articles = PendingDocument
             .ApplyOrders(pending.Value.Articles)
             .Select(article => article.MarkImport(request));

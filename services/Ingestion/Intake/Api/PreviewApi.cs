@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Content.Articles;
 using Broadsheet.Content.Pictures;
@@ -28,6 +29,7 @@ internal sealed class PreviewApi(
     public static void Map(RouteGroupBuilder api) =>
         api.MapPost("/preview", (HttpRequest request, PreviewApi previews) => previews.RespondAsync(request))
             .AllowDiskReserve()
+            .ChangesNothing()
             .RequireScope(KeyScope.Read, alternative: KeyScope.Write)
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Preview an article as it would be published; nothing is stored")
@@ -40,7 +42,7 @@ internal sealed class PreviewApi(
     {
         var cancellation = request.HttpContext.RequestAborted;
         var sent = (await RequestBody.ReadBytesAsync(request)).Then(body =>
-            ArticleStatement.Parse(body, site.Value.TimeZone)
+            ArticleStatement.Parse(request, body, site.Value.TimeZone)
         );
         if (!sent.Ok)
             return sent.Problem.ToHttpResult();

@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
@@ -21,6 +22,7 @@ internal static class LivePostsApi
         api.MapPost("/articles/{id}/posts", PostAsync)
             .Accepts<LivePostRequest>("application/json")
             .WithSummary("Add a post to a live blog, or change the one that has the same guid")
+            .SendsETag("revision")
             .Produces<LivePost>()
             .Produces<LivePost>(201)
             .ProducesProblem(400)
@@ -32,6 +34,7 @@ internal static class LivePostsApi
             .AllowDiskReserve()
             .Accepts<LivePostRequest>("application/json")
             .WithSummary("Change, pin or mark a post; If-Match rejects the change if a newer revision exists")
+            .SendsETag("revision")
             .Produces<LivePost>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -40,6 +43,7 @@ internal static class LivePostsApi
             .ProducesProblem(413);
         api.MapDelete(OnePost, DeleteAsync)
             .WithSummary("Withdraw a post; this cannot be undone")
+            .SendsETag("revision")
             .Produces<LivePost>()
             .ProducesProblem(404)
             .ProducesProblem(412);
@@ -62,7 +66,7 @@ internal static class LivePostsApi
         return article.Ok
             ? await SendAsync(
                 article.Value.Article.Id,
-                LivePostSender.GetId(article.Value.Article.Id, sent.Guid ?? Guid.NewGuid().ToString()),
+                LivePostSender.GetId(article.Value.Article.Id, sent.Guid ?? Idempotency.CreateId(request.HttpContext)),
                 request,
                 sent,
                 new LivePostEdit { MayCreate = true },
@@ -118,7 +122,7 @@ internal static class LivePostsApi
         }
         if (!stored.Ok)
             return ResponseRedactor.RedactProblem(request, stored.Problem).ToHttpResult();
-        request.HttpContext.Response.Headers.ETag = EntityVersion.ToTag(stored.Value.Revision);
+
         return edit.MayCreate && stored.Value.Revision == 1
             ? TypedResults.Created($"/api/articles/{articleId}/posts/{postId}", stored.Value)
             : TypedResults.Ok(stored.Value);

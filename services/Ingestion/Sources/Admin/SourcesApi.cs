@@ -1,5 +1,6 @@
 using System.Text;
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Sources.Retention;
@@ -19,6 +20,7 @@ internal static class SourcesApi
         api.MapGet("/sources", async (SourceService sources, CancellationToken cancellation) =>
                 TypedResults.Ok(await sources.ListAsync(cancellation))
             )
+            .Paged(new HostPaging())
             .WithSummary("List all sources with their status");
         api.MapGet("/sources/{id}", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.FindAsync(id, cancellation))
@@ -40,6 +42,7 @@ internal static class SourcesApi
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapPost("/sources/find", FindAsync)
+            .ChangesNothing()
             .Accepts<SourceSettings>("application/json")
             .WithSummary("Discover the feeds at a site's URL without adding them")
             .ProducesProblem(400);

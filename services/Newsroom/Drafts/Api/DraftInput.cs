@@ -53,8 +53,7 @@ internal sealed class DraftInput(Actor actor, UiText text, IOptions<SiteOptions>
             return new Problem(text["draft.error.date"]).At(prefix + "firstPublished");
         if (DraftArticle.GetSection(article) is [_, ..] section && !actor.Reaches(SectionLimit.ToPath(section)))
             return new(text["error.section"], StatusCodes.Status403Forbidden);
-        UnknownFields.NoteSkipped(context, skipped.ConvertAll(name => prefix + name));
-        return null;
+        return UnknownFields.NoteSkipped(context, skipped.ConvertAll(name => prefix + name));
     }
 
     // Only an exact time counts, as the API writes it. A date or a time without an offset may end in any zone.

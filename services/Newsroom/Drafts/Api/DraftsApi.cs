@@ -1,12 +1,13 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
+using Broadsheet.Web;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
 
@@ -18,58 +19,118 @@ internal static class DraftsApi
 
     public static void MapDraftsApi(this RouteGroupBuilder drafts)
     {
-        var reads = drafts.MapGroup("").Require(Permissions.Read);
-        reads.MapGet("", ListAsync);
-        reads.MapGet("/{id}", async (string id, DraftStore store, CancellationToken cancellation) =>
-            ToResponse(await store.FindAsync(id, cancellation))
-        );
-        reads.MapGet("/{id}/check", CheckAsync);
-
+        MapReads(drafts.MapGroup("").Require(Permissions.Read));
         drafts.MapDraftHistoryApi();
         var writes = drafts.MapGroup("").Require(Permissions.Write);
-        writes.MapPost("", CreateAsync);
-        writes.MapPost("/{id}/copy", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
-            await workflow.CopyAsync(id, cancellation) is var copy && copy.Ok
-                ? Results.Created($"/api/drafts/{copy.Value.Id}", DraftReport.Create(copy.Value))
-                : ToResponse(copy)
-        );
-        writes.MapPut("/{id}/article", ReplaceAsync);
-        writes.MapPatch("/{id}", ChangeAsync).AllowDiskReserve();
-        writes.MapDelete("/{id}", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
-            (await workflow.DeleteAsync(id, cancellation)).Problem?.ToResult() ?? Results.NoContent()
-        );
-        writes.MapPost("/{id}/comments", CommentAsync);
-        writes.MapPatch("/{id}/comments/{comment}", ResolveAsync);
-        writes.MapPost("/{id}/share", ShareAsync);
-        writes.MapDelete("/{id}/share", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
-            ToResponse(await workflow.ShareAsync(id, null, cancellation))
-        );
-        writes.MapPost("/{id}/publish", PublishAsync).Require(Permissions.Publish);
+        writes
+            .MapPost("", CreateAsync)
+            .AcceptsJson<NewDraft>()
+            .WithSummary("Create a draft, or open the draft of a stored article or an item in review")
+            .ProducesDraft()
+            .Produces<DraftReport>(StatusCodes.Status201Created);
+        MapChanges(writes.MapGroup("/{id}").HonourIfMatch());
     }
 
-    private static async Task<IResult> ListAsync(HttpRequest request, DraftLists lists, UiText text)
+    /// <summary>Declares a response with a whole draft.</summary>
+    public static RouteHandlerBuilder ProducesDraft(
+        this RouteHandlerBuilder endpoint,
+        int status = StatusCodes.Status200OK
+    ) => endpoint.Produces<DraftReport>(status).SendsETag().MayReturnSecret("shareUrl");
+
+    private static void MapReads(RouteGroupBuilder reads)
+    {
+        reads
+            .MapGet("", ListAsync)
+            .Paged(new StorePaging(DefaultLimit: 50, DraftLists.MaxLimit, "[0-9]+_.*"))
+            .WithMetadata(
+                new ApiParameter("view", "drafts (the default), mine, waiting or bin."),
+                new ApiParameter("text", "Words that the draft contains."),
+                new ApiParameter("section", "Name or path of a section."),
+                new ApiParameter("state", "Draft, InReview, Returned, Ready, Published or Binned."),
+                new ApiParameter("owner", "A part of the owner's name.")
+            )
+            .WithSummary("List drafts, the last changed first, without content and comments")
+            .Produces<DraftList>();
+        var one = reads.MapGroup("/{id}").ProducesProblem(404);
+        one.MapGet("", async (string id, DraftStore store, CancellationToken cancellation) =>
+                ToResponse(await store.FindAsync(id, cancellation))
+            )
+            .WithSummary("Read a draft")
+            .ProducesDraft();
+        one.MapGet("/check", CheckAsync)
+            .SendsETag()
+            .WithSummary("Check a draft before publishing")
+            .Produces<PublishCheck>();
+    }
+
+    private static void MapChanges(RouteGroupBuilder one)
+    {
+        one.MapPost("/copy", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
+                await workflow.CopyAsync(id, cancellation) is var copy && copy.Ok
+                    ? Results.Created($"/api/drafts/{copy.Value.Id}", DraftReport.Create(copy.Value))
+                    : ToResponse(copy)
+            )
+            .WithSummary("Create a draft with the same content, but without slug, story, source and urgency")
+            .ProducesDraft(StatusCodes.Status201Created);
+        one.MapPut("/article", ReplaceAsync)
+            .AcceptsJson<JsonObject>()
+            .WithSummary("Replace the content of a draft; open editors follow")
+            .ProducesDraft()
+            .ProducesProblem(409)
+            .ProducesProblem(413);
+        one.MapPatch("", ChangeAsync)
+            .AllowDiskReserve()
+            .AcceptsJson<DraftChange>()
+            .WithSummary("Set the state or the assignee of a draft")
+            .ProducesDraft()
+            .ProducesProblem(409);
+        one.MapDelete("", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
+                (await workflow.DeleteAsync(id, cancellation)).Problem?.ToResult() ?? Results.NoContent()
+            )
+            .WithSummary("Delete a draft that is in the bin")
+            .Produces(204)
+            .ProducesProblem(409);
+        one.MapPost("/comments", CommentAsync)
+            .AcceptsJson<NewComment>()
+            .WithSummary("Add a comment for colleagues")
+            .ProducesDraft();
+        one.MapPatch("/comments/{comment}", ResolveAsync)
+            .AcceptsJson<Resolution>()
+            .WithSummary("Resolve or reopen a comment")
+            .ProducesDraft();
+        one.MapPost("/share", ShareAsync)
+            .AcceptsJson<NewShare>(isOptional: true)
+            .WithSummary("Create a share link for the preview, in place of the earlier one")
+            .ProducesDraft()
+            .ReturnsSecret();
+        one.MapDelete("/share", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
+                ToResponse(await workflow.ShareAsync(id, null, cancellation))
+            )
+            .WithSummary("Remove the share link")
+            .ProducesDraft();
+        one.MapPost("/publish", PublishAsync)
+            .Require(Permissions.Publish)
+            .AcceptsJson<PublishOrder>(isOptional: true)
+            .WithSummary("Publish or schedule a draft")
+            .Produces<PublishReport>()
+            .ProducesProblem(409)
+            .ProducesProblem(422);
+    }
+
+    private static async Task<IResult> ListAsync(HttpRequest request, PageQuery page, DraftLists lists, UiText text)
     {
         var query = request.Query;
         var state = Enum.GetValues<DraftState>()
             .Cast<DraftState?>()
             .FirstOrDefault(known => known.ToString()!.Equals(query["state"], StringComparison.OrdinalIgnoreCase));
         if (state is null && query.ContainsKey("state"))
-            return new Problem(text["draft.error.state"]).ToResult();
-        var filter = new DraftFilter(
-            query["view"],
-            query["text"],
-            query["section"],
-            state,
-            query["owner"],
-            query["after"]
-        );
-        if (query.ContainsKey("limit"))
-            filter = filter with
-            {
-                Limit = int.TryParse(query["limit"], CultureInfo.InvariantCulture, out var limit) ? limit : 0,
-            };
+            return new Problem(text["draft.error.state"]).At("state").ToResult();
+        var filter = new DraftFilter(query["view"], query["text"], query["section"], state, query["owner"], page.After)
+        {
+            Limit = page.Limit,
+        };
         return (await lists.ListAsync(filter, request.HttpContext.RequestAborted))
-            .Then<object>(page => new { Drafts = page.Drafts.Select(DraftReport.Summarize), page.Next })
+            .Then<DraftList>(found => new DraftList([.. found.Drafts.Select(DraftReport.Summarize)], found.Next))
             .ToResult();
     }
 
@@ -123,7 +184,12 @@ internal static class DraftsApi
                 ? new Problem(text["error.json", "$"]).ToResult()
                 : ToResponse(
                     input.Check(article, request.HttpContext)
-                        ?? await workflow.ReplaceAsync(id, article, version, request.HttpContext.RequestAborted)
+                        ?? await workflow.ReplaceAsync(
+                            id,
+                            article,
+                            version ?? DraftPrecondition.Find(request),
+                            request.HttpContext.RequestAborted
+                        )
                 ));
 
     private static Task<IResult> ChangeAsync(
@@ -146,7 +212,13 @@ internal static class DraftsApi
             var before = draft.Value;
             if (draft.Ok && change.State is { } state)
                 draft = Enum.IsDefined(state)
-                    ? await workflow.MoveAsync(id, state, cancellation, change.StopsSchedule)
+                    ? await workflow.MoveAsync(
+                        id,
+                        state,
+                        cancellation,
+                        change.StopsSchedule,
+                        DraftPrecondition.Find(request)
+                    )
                     : new Problem(text["draft.error.state"]);
             if (draft.Ok && change.AssigneeId is not null)
                 draft = await workflow.AssignAsync(id, assignee, cancellation);
@@ -160,7 +232,7 @@ internal static class DraftsApi
             ToResponse(
                 await comments.AddAsync(
                     id,
-                    sent.Id,
+                    sent.Id ?? Idempotency.FindId(request.HttpContext),
                     sent.Text,
                     sent.Quote,
                     sent.Parent,
@@ -196,28 +268,62 @@ internal static class DraftsApi
 
     private static Task<IResult> PublishAsync(string id, HttpRequest request, DraftPublisher publisher) =>
         JsonBody.HandleAsync<PublishOrder>(request, async order =>
-            (await publisher.PublishAsync(id, order, request.HttpContext.RequestAborted)).ToResult()
-        );
+        {
+            var guarded = order with { Version = order.Version ?? DraftPrecondition.Find(request) };
+            return (await publisher.PublishAsync(id, guarded, request.HttpContext.RequestAborted)).ToResult();
+        });
 
     private static IResult ToResponse(Result<Draft> draft) =>
         draft.Then<DraftReport>(found => DraftReport.Create(found)).ToResult();
 
+    /// <summary>One page of drafts.</summary>
+    /// <param name="Drafts">The drafts, without their content and comments.</param>
+    /// <param name="Next">The value of <c>after</c> for the next page; absent on the last one.</param>
+    internal sealed record DraftList(IReadOnlyList<DraftReport> Drafts, string? Next);
+
+    /// <summary>The content of a new draft, or the article or page whose draft is opened.</summary>
+    /// <param name="Article">The content of a new article. It is checked when the draft is published.</param>
+    /// <param name="ArticleId">In place of <c>article</c>: a stored article, or an item in review.</param>
+    /// <param name="PageId">In place of <c>article</c>: an existing static page.</param>
+    /// <param name="TranslateTo">With <c>articleId</c>: opens its translation into the language of an edition.</param>
+    /// <param name="IsPage">
+    /// With <c>article</c>: makes a static page from headline, standfirst, body, pictures and language. The slug is
+    /// its path.
+    /// </param>
+    /// <param name="IsQuickFix">With <c>articleId</c>: a draft of the live text, beside the shared draft.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record NewDraft(
         JsonObject? Article,
         string? ArticleId,
         string? PageId,
         string? TranslateTo,
-        bool IsPage,
-        bool IsQuickFix
+        bool IsPage = false,
+        bool IsQuickFix = false
     );
 
+    /// <summary>A step in a draft's review. A field that is left out stays as it is.</summary>
+    /// <param name="State">Any but <c>Published</c>. <c>Draft</c> also takes it out of the bin.</param>
+    /// <param name="AssigneeId">The person whose turn it is, from <c>/api/people</c>; empty for nobody.</param>
+    /// <param name="StopsSchedule">
+    /// With <c>Binned</c> or <c>Returned</c>: also takes the text off the schedule. Otherwise it still comes out.
+    /// </param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record DraftChange(DraftState? State, string? AssigneeId, bool? StopsSchedule);
 
+    /// <summary>A remark for colleagues, which readers never see.</summary>
+    /// <param name="Id">Your own id of up to 64 characters. Sending it again adds nothing.</param>
+    /// <param name="Text">Plain text of 1 to 10,000 characters.</param>
+    /// <param name="Quote">The passage of the draft that is meant.</param>
+    /// <param name="Parent">Id of the comment to reply to, which must not be a reply itself.</param>
     internal sealed record NewComment(string? Id, string? Text, string? Quote, string? Parent);
 
+    /// <summary>The new state of a comment on a draft.</summary>
+    /// <param name="IsResolved">True marks it as dealt with, and false opens it again.</param>
     internal sealed record Resolution([property: JsonRequired] bool IsResolved);
 
+    /// <summary>The terms of a share link.</summary>
+    /// <param name="Hours">
+    /// Its lifetime, up to <see cref="MaxShareHours"/>; by default <see cref="DefaultShareHours"/>.
+    /// </param>
     internal sealed record NewShare(double Hours = DefaultShareHours);
 }

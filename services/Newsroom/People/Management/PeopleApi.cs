@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
@@ -6,6 +7,7 @@ using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Mail.Sending;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Web;
 
 namespace Broadsheet.Newsroom.People.Management;
 
@@ -14,38 +16,103 @@ internal static class PeopleApi
 {
     public static void Map(IEndpointRouteBuilder routes)
     {
-        var api = routes.MapGroup("/api/people").ExcludeFromDescription();
-        api.MapGet("", ListAsync);
+        var api = routes.MapApiGroup("/api/people");
+        api.MapGet("", ListAsync)
+            .Paged(new HostPaging("people"))
+            .WithMetadata(new PersonLookup("Read the list, and compare the field email."))
+            .WithSummary("List the people of the newsroom and the open invitations");
+        MapLinks(api);
+        MapPerson(api.MapGroup("/{id}").ProducesProblem(404));
+    }
+
+    private static void MapLinks(RouteGroupBuilder api)
+    {
         api.MapPost("/first-link", async (LinkIssuer issuer) => (await issuer.IssueFirstAsync()).ToResult())
-            .AllowDiskReserve();
-        api.MapPost("/recovery-link", async (PersonRequest request, LinkIssuer issuer) =>
-                (await issuer.IssueRecoveryAsync(Person.DeriveId(request.Email ?? ""))).ToResult()
-            )
-            .AllowDiskReserve();
-        api.MapPost("/invitations", InviteAsync);
+            .AllowDiskReserve()
+            .ReturnsSecret()
+            .WithSummary("Create the link for the first administrator")
+            .Produces<IssuedLink>()
+            .ProducesProblem(409);
+        api.MapPost("/recovery-link", RecoverAsync)
+            .AllowDiskReserve()
+            .ReturnsSecret()
+            .WithSummary("Create a link with which a person sets a new password")
+            .Produces<IssuedLink>()
+            .ProducesProblem(404);
+        api.MapPost("/invitations", InviteAsync)
+            .RunsAtMostOnce()
+            .ReturnsSecret()
+            .WithSummary("Invite a person")
+            .Produces<InvitationResponse>()
+            .ProducesProblem(409);
         api.MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
                 (await issuer.RevokeInvitationAsync(id))?.ToResult() ?? Results.NoContent()
             )
-            .AllowDiskReserve();
-        api.MapPut("/{id}/role", async (string id, PersonRequest request, PeopleAdministration people) =>
-            Summarize(await people.GrantAsync(id, request.Role, request.Sections))
-        );
-        api.MapPost("/{id}/disable", async (string id, PeopleAdministration people) =>
+            .AllowDiskReserve()
+            .WithSummary("Revoke an invitation")
+            .Produces(204)
+            .ProducesProblem(404);
+    }
+
+    private static void MapPerson(RouteGroupBuilder one)
+    {
+        one.MapPut("/role", GrantAsync)
+            .WithSummary("Set a person's role and sections")
+            .Produces<PersonSummary>()
+            .ProducesProblem(409);
+        one.MapPost("/disable", async (string id, PeopleAdministration people) =>
                 Summarize(await people.SetDisabledAsync(id, true))
             )
-            .AllowDiskReserve();
-        api.MapPost("/{id}/enable", async (string id, PeopleAdministration people) =>
-            Summarize(await people.SetDisabledAsync(id, false))
-        );
-        api.MapGet("/{id}/data", async (string id, StaffData data) => (await data.ExportAsync(id)).ToResult());
-        api.MapDelete("/{id}", async (string id, StaffData data) =>
-            (await data.EraseAsync(id))?.ToResult() ?? Results.NoContent()
-        );
-        api.MapPost("/{id}/sign-out", async (string id, PeopleAdministration people) =>
+            .AllowDiskReserve()
+            .WithSummary("Disable a person and end their sign-ins")
+            .Produces<PersonSummary>();
+        one.MapPost("/enable", async (string id, PeopleAdministration people) =>
+                Summarize(await people.SetDisabledAsync(id, false))
+            )
+            .WithSummary("Enable a person")
+            .Produces<PersonSummary>();
+        one.MapGet("/data", async (string id, StaffData data) => (await data.ExportAsync(id)).ToResult())
+            .WithSummary("Export a person's data")
+            .Produces<Dictionary<string, List<object>>>()
+            .ProducesProblem(503);
+        one.MapDelete("", async (string id, StaffData data) =>
+                (await data.EraseAsync(id))?.ToResult() ?? Results.NoContent()
+            )
+            .WithSummary("Erase a disabled person")
+            .Produces(204)
+            .ProducesProblem(409);
+        one.MapPost("/sign-out", async (string id, PeopleAdministration people) =>
                 Summarize(await people.SignOutAsync(id, null))
             )
-            .AllowDiskReserve();
+            .AllowDiskReserve()
+            .WithSummary("End all sign-ins of a person")
+            .Produces<PersonSummary>();
     }
+
+    private static async Task<IResult> RecoverAsync(PersonRequest request, HttpContext context, LinkIssuer issuer)
+    {
+        if (
+            (NoteUnused(context, "role", request.Role) ?? NoteUnused(context, "sections", request.Sections)) is
+            { } unused
+        )
+            return unused.ToResult();
+        return (await issuer.IssueRecoveryAsync(Person.DeriveId(request.Email ?? ""))).ToResult();
+    }
+
+    private static async Task<IResult> GrantAsync(
+        string id,
+        PersonRequest request,
+        HttpContext context,
+        PeopleAdministration people
+    )
+    {
+        if (NoteUnused(context, "email", request.Email) is { } unused)
+            return unused.ToResult();
+        return Summarize(await people.GrantAsync(id, request.Role, request.Sections));
+    }
+
+    private static Problem? NoteUnused(HttpContext context, string name, object? value) =>
+        value is null ? null : UnknownFields.NoteSkipped(context, [name]);
 
     private static async Task<PeopleList> ListAsync(DocumentCollection<Person> people, OneTimeLinks links) =>
         new(
@@ -79,8 +146,17 @@ internal static class PeopleApi
     private static IResult Summarize(Result<Person> result) =>
         result.Then<PersonSummary>(person => PersonSummary.From(person)).ToResult();
 
+    /// <summary>The staff of the newsroom.</summary>
+    /// <param name="People">Everybody with an account, disabled ones included, by e-mail address.</param>
+    /// <param name="Invitations">The open invitations. Each page of the list has all of them.</param>
     internal sealed record PeopleList(IEnumerable<PersonSummary> People, IEnumerable<InvitationSummary> Invitations);
 
+    /// <summary>An invitation that has not been used yet.</summary>
+    /// <param name="Id">Names it in <c>/api/people/invitations/{id}/revoke</c>.</param>
+    /// <param name="Email">The address with which the person will sign in.</param>
+    /// <param name="Role"><c>writer</c>, <c>editor</c> or <c>administrator</c>.</param>
+    /// <param name="Sections">Paths of the sections to which the person will be limited; absent for all.</param>
+    /// <param name="Expires">Time from which its link no longer works.</param>
     internal sealed record InvitationSummary(
         string Id,
         string Email,
@@ -89,12 +165,29 @@ internal static class PeopleApi
         DateTimeOffset Expires
     );
 
-    // A misspelt "sections" would otherwise give every section.
+    /// <summary>The person for a recovery link, or a person's new rights.</summary>
+    /// <param name="Email">For a recovery link: the address with which the person signs in.</param>
+    /// <param name="Role">For new rights: <c>writer</c>, <c>editor</c> or <c>administrator</c>.</param>
+    /// <param name="Sections">For new rights: the sections to which the person is limited; by default all.</param>
+    /// <remarks>Unknown fields are rejected, because a misspelt "sections" would give every section.</remarks>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record PersonRequest(string? Email, string? Role, string?[]? Sections);
 
+    /// <summary>The person to invite, and the rights that they get.</summary>
+    /// <param name="Email">The address with which the person will sign in.</param>
+    /// <param name="Role"><c>writer</c>, <c>editor</c> or <c>administrator</c>.</param>
+    /// <param name="Sections">The sections to which the person is limited, with their subsections; by default all.</param>
+    /// <param name="SendMail">Whether the site mails the link. By default you pass it on yourself.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record InvitationRequest(string? Email, string? Role, string?[]? Sections, bool? SendMail);
 
+    /// <summary>A new invitation.</summary>
+    /// <param name="Url">The link with which the person joins. It works once, and is not shown again.</param>
+    /// <param name="Expires">Time from which the link no longer works.</param>
+    /// <param name="Mail">
+    /// <c>sent</c>, <c>saved</c> to a file by a site without a relay, <c>failed</c> or <c>unknown</c>. It is <c>none</c>
+    /// without <c>sendMail</c>.
+    /// </param>
+    /// <param name="MailError">The reason why the mail was not sent; absent if there is none.</param>
     internal sealed record InvitationResponse(string Url, DateTimeOffset Expires, string Mail, string? MailError);
 }

@@ -199,6 +199,21 @@ public static class ArticleNormalizer
             ],
         };
 
+    /// <summary>The fields whose value is ignored, as a whole or in part.</summary>
+    public static IEnumerable<string> ListUnusableFields(ArticleDraft draft)
+    {
+        foreach (var (field, _) in ArticleMetadata.ListFaults(draft))
+            yield return field;
+        if (PlainText.ToLine(draft.Slug, MaxLine) is { } words && Slug.Create(words, ArticleAddress.SlugLength) is "")
+            yield return "slug";
+        if (DescribeExcessMedia(draft with { Videos = [], Audio = [] }) is not null)
+            yield return "pictures";
+        if (DescribeExcessMedia(draft with { Pictures = [], Audio = [] }) is not null)
+            yield return "videos";
+        if (DescribeExcessMedia(draft with { Pictures = [], Videos = [] }) is not null)
+            yield return "audio";
+    }
+
     /// <summary>Says how many pictures, videos and recordings an article had to leave out; null if none.</summary>
     public static string? DescribeExcessMedia(ArticleDraft draft)
     {

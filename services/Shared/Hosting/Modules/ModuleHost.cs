@@ -15,9 +15,6 @@ namespace Broadsheet.Hosting.Modules;
 /// <summary>Hosts modules in a process, and gives their service the internal endpoints of the contract.</summary>
 public static class ModuleHost
 {
-    /// <summary>The internal path at which a service describes its part of the API.</summary>
-    public const string DescriptionPath = "/modules/openapi.json";
-
     /// <summary>Registers modules, and the bus with their consumers.</summary>
     public static WebApplicationBuilder AddModules(
         this WebApplicationBuilder builder,

@@ -1,10 +1,10 @@
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
-namespace Broadsheet.Api;
+namespace Broadsheet.Tests.EndToEnd.Description;
 
 /// <summary>Makes the generated schemas match the JSON that is really sent.</summary>
-internal sealed class SchemaDescription : IOpenApiSchemaTransformer
+internal sealed class SchemaCorrection : IOpenApiSchemaTransformer
 {
     public Task TransformAsync(
         OpenApiSchema schema,

@@ -1,10 +1,11 @@
 using System.Globalization;
 using Broadsheet.Contracts;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
-namespace Broadsheet.Api;
+namespace Broadsheet.Web;
 
-/// <summary>Versions of articles as entity tags (RFC 9110, section 8.8.3): version 5 is <c>"5"</c>.</summary>
+/// <summary>Versions as entity tags (RFC 9110, section 8.8.3): version 5 is <c>"5"</c>.</summary>
 public static class EntityVersion
 {
     /// <summary>The entity tag of a version.</summary>
@@ -21,8 +22,7 @@ public static class EntityVersion
         : null;
 
     /// <summary>The problem of a header that cannot be read.</summary>
-    public static Problem Unreadable { get; } =
-        new("If-Match: send the ETag of GET /api/articles/{id} as it was, for example \"5\".");
+    public static Problem Unreadable { get; } = new("If-Match: send the ETag as it was read, for example \"5\".");
 
     /// <summary>The problem of <c>If-None-Match: *</c> on an article that exists; null without that header.</summary>
     public static Problem? CheckAbsent(HttpRequest request) =>

@@ -1,0 +1,46 @@
+namespace Broadsheet.Web;
+
+/// <summary>
+/// Declares a list of people, or of their records. A filter for one person that it does not have is rejected, because
+/// a program would take the first of all entries for that person.
+/// </summary>
+/// <param name="Advice">A sentence that says how to find one person.</param>
+public sealed record PersonLookup(string Advice)
+{
+    // The words with which APIs name a person or a search.
+    private static readonly string[] Names =
+    [
+        "address",
+        "author",
+        "customer",
+        "filter",
+        "id",
+        "ids",
+        "mail",
+        "member",
+        "name",
+        "person",
+        "q",
+        "query",
+        "reader",
+        "search",
+        "subscriber",
+        "text",
+        "user",
+        "username",
+    ];
+
+    /// <summary>Whether a parameter selects by e-mail address, which on any list means one person.</summary>
+    internal static bool IsByEmail(string name, string value) =>
+        Simplify(name).Contains("email", StringComparison.Ordinal)
+        || (value.Split('@') is [[_, ..], var host] && host.Contains('.', StringComparison.Ordinal));
+
+    /// <summary>Whether a parameter such as <c>member_id</c> or <c>filter[name]</c> selects a person.</summary>
+    internal static bool IsByPerson(string name)
+    {
+        var word = Simplify(name.Split('[')[0]);
+        return Names.Any(known => word == known || word == known + "id");
+    }
+
+    private static string Simplify(string name) => string.Concat(name.Where(char.IsLetter)).ToLowerInvariant();
+}
