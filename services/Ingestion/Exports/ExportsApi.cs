@@ -26,14 +26,25 @@ internal static class ExportsApi
         api.MapGet("/export/wxr.tar", DownloadAsync)
             .WithSummary("Export the site for WordPress: WXR files, media and CSV files in one tar file")
             .WithDescription(
-                $"partSize is the largest size of a WXR file in MB, by default {ExportDownload.DefaultPartSize}. "
-                    + "A failure after the response has begun closes the connection."
+                "The file is sent while it is written, and `GET /api/export/status` shows the progress. A failure "
+                    + "after the response has begun closes the connection. The audit log records each download."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "partSize",
+                    $"The largest size of one WXR file in MB, 1 to {ExportDownload.MaxPartSize}; by default "
+                        + $"{ExportDownload.DefaultPartSize}."
+                )
             )
             .Produces<byte[]>(200, "application/x-tar")
             .ProducesProblem(400)
             .ProducesProblem(503);
         api.MapGet("/export/status", ReadStatusAsync)
             .WithSummary("Read the progress or the result of the latest export for WordPress")
+            .WithDescription(
+                "An export that has reported nothing for a minute gets an `error`. The response is 404 if the site has "
+                    + "never been exported."
+            )
             .Produces<SiteExportStatus>()
             .ProducesProblem(404);
     }

@@ -21,11 +21,47 @@ internal static class ImportsApi
 {
     private const int MaxName = 200;
 
+    private static readonly object[] ImportParameters =
+    [
+        new ApiParameter(
+            "dryRun",
+            "With `true`, nothing changes until you start the import; its state becomes `ready`. By default "
+                + "it runs at once."
+        ),
+        new ApiParameter("siteUrl", "The old site's URL, such as `https://example.org`. Ghost does not export it."),
+        new ApiParameter("download", "With `false`, no media are fetched from the old site. By default they are."),
+        new ApiParameter(
+            "harmless",
+            "Names of unknown shortcodes and blocks that guard no text, with commas between them."
+        ),
+        new ApiParameter(
+            "routes",
+            "Only for Ghost: the text of its `routes.yaml`, or a pattern such as `/blog/{slug}/`."
+        ),
+        new ApiParameter(
+            "restrictTo",
+            "The readers of WordPress's paid posts: `members`, `paid` or the id of a tier. With an export of "
+                + "Ghost it gets 400."
+        ),
+        new ApiParameter(
+            "comments",
+            "`none` (the default), `include`, or `only` for a site that has already moved. Disqus needs one "
+                + "of the last two, and Ghost takes neither. Comments get 409 on a site without Audience, and "
+                + "403 for a key whose articles are all reviewed."
+        ),
+        new ApiParameter("name", $"The file's name for lists, truncated to {MaxName} characters."),
+        new ApiParameter("upload", "The `id` of a complete upload from `POST /api/uploads`, in place of the body."),
+    ];
+
     public static void MapImports(this RouteGroupBuilder api)
     {
         api.MapGet("/imports", ListAsync)
             .Paged(new StorePaging(50, 500, "[0-9a-f]{32}") { HasNextField = false, AcceptsAnyLimit = true })
-            .WithSummary("List the imports from WordPress, Ghost and Disqus, the newest first");
+            .WithSummary("List the imports from WordPress, Ghost and Disqus, the newest first")
+            .WithDescription(
+                "Dry runs are included, and reports are kept for 30 days. The response also gives the largest export "
+                    + "that the site takes."
+            );
         api.MapPost("/imports", PostAsync)
             .RunsAtMostOnce()
             .RequireSpareDisk()
@@ -33,25 +69,32 @@ internal static class ImportsApi
             .Accepts<byte[]>(isOptional: true, "application/xml", "application/json", "*/*")
             .WithSummary("Import an export of WordPress (WXR), Ghost (JSON) or Disqus (XML or gzip)")
             .WithDescription(
-                "Send the file as the body. It is read in the background: follow the Location. With dryRun=true "
-                    + "nothing changes until the import is started. siteUrl is the old site's URL, which Ghost does "
-                    + "not export. download=false fetches no media. harmless names unknown shortcodes and blocks "
-                    + "that guard no text, with commas between them. name is the file's name, for lists. "
-                    + "routes is the text of Ghost's routes.yaml, or a pattern like /blog/{slug}/. "
-                    + "restrictTo is members, paid or the id of a tier, for the paid posts of WordPress. "
-                    + "comments is none (the default), include, or only for a site that has already moved. "
-                    + "upload takes a file from /api/uploads instead of the body."
+                "Send the file as the body, or name an `upload`. It is read in the background: poll the URL in "
+                    + "`Location`. If an attempt was interrupted, a repetition with the same `Idempotency-Key` gets "
+                    + "409; look for the import in the list."
             )
+            .WithMetadata(ImportParameters)
             .ProducesProblem(400)
             .ProducesProblem(403)
             .ProducesProblem(404)
             .ProducesProblem(409)
             .ProducesProblem(413);
         var one = api.MapGroup("/imports/{id}").ProducesProblem(404);
+        MapProgress(one);
+        MapMediaFiles(one);
+        MapControl(one);
+    }
+
+    private static void MapProgress(RouteGroupBuilder one)
+    {
         one.MapGet("", (string id, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.FindAsync(id, cancellation))
             )
-            .WithSummary("Read the state and the progress of an import");
+            .WithSummary("Read the state and the progress of an import")
+            .WithDescription(
+                "A dry run goes from `reading` to `ready`. A started import goes from `running` to `done`, `failed` or "
+                    + "`cancelled`."
+            );
         one.MapGet("/report", GetReportAsync)
             .Paged(
                 new StorePaging(ImportStore.NotesPerPage, ImportStore.NotesPerPage, ImportStore.CursorPattern)
@@ -60,7 +103,22 @@ internal static class ImportsApi
                 }
             )
             .WithSummary("Read what an import loses, holds for review, misses, changes and skips")
+            .WithDescription(
+                "After a dry run it is a forecast. The final report differs only by missing media, and by what has "
+                    + "changed on the site in between."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "kind",
+                    "Only notes of this kind: `exposed`, `url`, `lost`, `review`, `missing`, `changed` or `skipped`. "
+                        + "By default all."
+                )
+            )
             .ProducesProblem(400);
+    }
+
+    private static void MapMediaFiles(RouteGroupBuilder one)
+    {
         one.MapGet("/media", (string id, PageQuery page, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.ListFilesAsync(id, page.After, cancellation, page.Limit))
             )
@@ -71,26 +129,58 @@ internal static class ImportsApi
                 }
             )
             .WithSummary("List the media files that an import needs after its dry run")
+            .WithDescription(
+                "Files that you have uploaded are left out, so a page can be short or empty. The response is 409 "
+                    + "unless the import is `ready`."
+            )
             .ProducesProblem(409);
         one.MapPut("/media/{file}", PutFileAsync)
             .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("application/octet-stream", "*/*")
             .WithSummary("Upload one of these files, so that it need not be downloaded")
+            .WithDescription(
+                "Send the file as the body, in one request. A file that cannot be used gets 422, and the report will "
+                    + "name it. The response is 409 unless the import is `ready`."
+            )
             .ProducesProblem(409)
             .ProducesProblem(422)
             .ProducesProblem(503);
+    }
+
+    private static void MapControl(RouteGroupBuilder one)
+    {
         one.MapPost("/start", (string id, bool? download, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.StartAsync(id, download, cancellation))
             )
             .RequireSpareDisk()
             .WithSummary("Start an import after its dry run; download=false fetches no media")
+            .WithDescription(
+                "It runs in the background: poll the import until it has ended. Starting a running or finished import "
+                    + "changes nothing. One that is still being read, has failed or was cancelled gets 409."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "download",
+                    "Whether media are fetched from the old site. By default the choice of the dry run stays."
+                )
+            )
             .ProducesProblem(409);
         one.MapPost("/harmless", (string id, string? names, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.AllowAsync(id, SplitNames(names), cancellation))
             )
             .WithSummary(
                 "Declare names of a dry run's doubts harmless, with commas between them, and repeat the dry run"
+            )
+            .WithDescription(
+                "The state goes back to `reading`, and then to `ready` with a new report. The response is 409 unless "
+                    + "the import is `ready`."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "names",
+                    "One or more names from the import's `doubts`, with commas between them. Any other name gets 400."
+                )
             )
             .ProducesProblem(400)
             .ProducesProblem(409);
@@ -99,6 +189,10 @@ internal static class ImportsApi
             )
             .AllowDiskReserve()
             .WithSummary("Stop an import or discard a dry run; what is imported stays")
+            .WithDescription(
+                "Its state becomes `cancelled`, and it cannot be started again. An import that is done or has failed "
+                    + "gets 409."
+            )
             .ProducesProblem(409);
     }
 

@@ -23,6 +23,11 @@ internal static class ArticleEditsApi
             .WithSummary(
                 "Change single fields of an article (RFC 7396); If-Match rejects the change if a newer version exists"
             )
+            .WithDescription(
+                "It responds once the change is stored. Null clears a field, and `\"status\": \"Withdrawn\"` "
+                    + "unpublishes the article. Check `notice`, which reports side effects such as a scheduled change "
+                    + "that was stopped."
+            )
             .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
@@ -33,26 +38,56 @@ internal static class ArticleEditsApi
             .AllowDiskReserve()
             .Accepts<NoteRequest>("application/json")
             .WithSummary("Add a note for readers: a correction, clarification, update or retraction")
+            .WithDescription(
+                "The note stays through later versions, and appears on the article's page and on `/corrections`. To "
+                    + "reword or remove it, `PATCH` the article's `notes`."
+            )
             .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);
+        MapPendingChanges(api);
+    }
+
+    private static void MapPendingChanges(RouteGroupBuilder api)
+    {
         api.MapPost("/articles/{id}/plans", PlanAsync)
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Schedule a change: the fields to change, the time, and the plan that it replaces")
+            .WithDescription(
+                "The response gives its id under `plan`. If somebody edits one of its fields first, the change is "
+                    + "stopped. An article can have 50 scheduled changes, which share 8 MB."
+            )
             .SendsETag(ArticlesApi.VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/plans/{plan}", MovePlanAsync)
             .WithSummary("Reschedule a change")
-            .WithMetadata(new ApiParameter("time", "The new time (RFC 3339).", IsRequired: true))
+            .WithDescription("Its fields stay as they are. A change that was stopped becomes active again.")
+            .WithMetadata(
+                new ApiParameter(
+                    "time",
+                    "The new time (RFC 3339). Without an offset it is in the publication's time zone.",
+                    IsRequired: true
+                )
+            )
             .Produces(204)
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/proposals/{item}/take", TakeProposalAsync)
             .WithSummary("Accept a proposal and apply it to the article, now or as a scheduled change")
-            .WithMetadata(new ApiParameter("time", "The time at which to apply it (RFC 3339); now if left out."))
+            .WithDescription(
+                "It applies the fields that the source changed, which the proposal lists under `changes`, and keeps "
+                    + "the others. The id of an outdated proposal gets 412."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "time",
+                    "Makes it a scheduled change for this time (RFC 3339). Without an offset it is in the "
+                        + "publication's time zone. By default it is applied now."
+                )
+            )
             .Produces(204)
             .ProducesProblem(400)
             .ProducesProblem(404);

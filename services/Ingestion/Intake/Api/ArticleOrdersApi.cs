@@ -26,6 +26,10 @@ internal static class ArticleOrdersApi
             .Audit("article.killed")
             .RequireScope(KeyScope.Kill)
             .WithSummary("Take an article off the site; no source can bring it back, only /revive")
+            .WithDescription(
+                "This is a kill without a reason or a note, and the page then returns 410. The text and its history "
+                    + "stay until you erase them. `GET /api/articles/{id}/kill` reports the progress."
+            )
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/kill", KillAsync)
             .AllowDiskReserve()
@@ -34,6 +38,11 @@ internal static class ArticleOrdersApi
             .Accepts<KillRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
             .WithSummary("Kill an article: like DELETE, with a reason for editors and a note for readers")
+            .WithDescription(
+                "The article leaves pages, search and feeds until you revive it. Its page returns 410, or 451 if the "
+                    + "kind is `Legal`, and sending its guid or text again gets 409. `GET` on this URL reports the "
+                    + "progress."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/revive", ReviveAsync)
@@ -41,15 +50,26 @@ internal static class ArticleOrdersApi
             .Accepts<ReasonRequest>(isOptional: true, "application/json")
             .RequireScope(KeyScope.Kill)
             .WithSummary("Revive a killed article unchanged")
+            .WithDescription(
+                "It does not override a source's withdrawal or an expiry. Such an article stays off the site, and "
+                    + "`notice` says so."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/pin", PinAsync)
             .Accepts<PinRequest>("application/json")
             .Declare(SectionReach.Site)
             .WithSummary("Pin an article to a position at the top of the home page, with an optional expiry")
+            .WithDescription(
+                $"The places 1 to {LastPlace} are above the slots of the front, and an article that was there moves "
+                    + "down. The pin lasts until `until`, or until you remove it. Pinning does not count as an edit."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404);
-        api.MapDelete("/articles/{id}/pin", UnpinAsync).WithSummary("Unpin an article").ProducesProblem(404);
+        api.MapDelete("/articles/{id}/pin", UnpinAsync)
+            .WithSummary("Unpin an article")
+            .WithDescription("The article stays published, and goes back to its automatic place on the home page.")
+            .ProducesProblem(404);
     }
 
     private static Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> DeleteAsync(

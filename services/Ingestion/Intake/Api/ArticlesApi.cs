@@ -19,6 +19,12 @@ internal static class ArticlesApi
     /// <summary>The field of an <see cref="ArticleState"/> that is its ETag.</summary>
     public const string VersionField = "article.version";
 
+    /// <summary>The parameter that <see cref="PendingArticle.MarkImport"/> reads.</summary>
+    public static readonly ApiParameter ImportParameter = new(
+        "import",
+        "With `true`, new articles count as imported, and go to social accounts only by choice."
+    );
+
     public static void MapArticles(this RouteGroupBuilder api)
     {
         api.MapPost("/articles", PostAsync)
@@ -31,6 +37,13 @@ internal static class ArticlesApi
                 "application/jsonl"
             )
             .WithSummary("Publish or correct an article, or many: one per line as application/x-ndjson")
+            .WithDescription(
+                "The same `guid` is the same article, and posting it again replaces it as a whole; `cleared` lists the "
+                    + "fields that were left out. Status 202 means that it is accepted: `GET /api/articles/{id}` shows "
+                    + "when it is stored and visible. The guid or text of a killed article gets 409. NDJSON gets "
+                    + "status 200 and a result for each line."
+            )
+            .WithMetadata(ImportParameter)
             .Versioned(VersionField)
             .WithMetadata(ApiParameter.IfNoneMatch)
             .Produces<AcceptedArticle>(202)
@@ -44,6 +57,10 @@ internal static class ArticlesApi
             .AllowDiskReserve()
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Replace a stored article as a whole; If-Match rejects the change if a newer version exists")
+            .WithDescription(
+                "It responds once the article is stored. Fields that you leave out are cleared, but notes for readers "
+                    + "stay. With an `embargo`, the new text of a public article becomes a scheduled change."
+            )
             .Versioned(VersionField)
             .Produces<ArticleState>()
             .ProducesProblem(400)
@@ -52,6 +69,10 @@ internal static class ArticlesApi
         api.MapGet("/articles/{id}", GetAsync)
             .SendsETag(field: null)
             .WithSummary("Read an article with its state, version and receipts")
+            .WithDescription(
+                "The times `received`, `stored`, `indexed` and `visible` show its progress, and `waiting` counts "
+                    + "changes that are not stored yet. It also reads items in review. An erased article gets 404."
+            )
             .ProducesProblem(404);
     }
 

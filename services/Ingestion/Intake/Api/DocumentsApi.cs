@@ -25,15 +25,19 @@ internal static class DocumentsApi
             .Accepts<string>("text/plain", "text/html", "application/json", "application/xml", "message/rfc822", "*/*")
             .WithSummary("Publish an agency's document, a saved article page, a feed or an e-mail")
             .WithDescription(
-                "The format is detected from the content. Agency formats: NewsML 1 and G2, NITF, ninjs, AP Media API, "
-                    + "dpa-digitalwires, Ritzau, Europa Press, Jimi, IPTC 7901 and ANPA 1312. "
-                    + "Also RSS, Atom, JSON Feed, small exports of WordPress and Ghost (see /api/imports), "
-                    + "news by e-mail, and pages as a browser saves "
-                    + "them; the URL of an HTML page may be given as the parameter address. "
-                    + "The same uri or guid is the same article. Canceled, withheld and expired items leave the site; "
-                    + "notice says so if an order matches no article. A doubtful item gets the state review. A "
-                    + "document may hold several articles: "
-                    + "those that cannot be accepted are in the answer's dropped, each with its reason."
+                "The format is detected from the content. Agency formats are NewsML 1 and G2, NITF, ninjs, AP Media "
+                    + "API, dpa-digitalwires, Ritzau, Europa Press, Jimi, IPTC 7901 and ANPA 1312. It also takes RSS, "
+                    + "Atom, JSON Feed, news by e-mail, pages as a browser saves them, and small exports of WordPress "
+                    + $"and Ghost. The limit is {ArticleFile.MaxBytes / 1_000_000} MB; send larger exports to `POST "
+                    + "/api/imports`.\n\n"
+                    + "The same uri or guid is the same article. Cancelled, withheld and expired items leave the site, "
+                    + "and `notice` says so if such an order matches no article. A doubtful item gets the state "
+                    + "`review`. Articles of the document that cannot be accepted are in `dropped`, each with its "
+                    + "reason."
+            )
+            .WithMetadata(
+                new ApiParameter("address", "The URL that the document came from, such as that of a saved HTML page."),
+                ArticlesApi.ImportParameter
             )
             .ProducesProblem(400)
             .ProducesProblem(413)

@@ -33,7 +33,17 @@ internal sealed class PreviewApi(
             .RequireScope(KeyScope.Read, alternative: KeyScope.Write)
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Preview an article as it would be published; nothing is stored")
-            .WithMetadata(new ApiParameter("id", "A stored article to replace and compare with. Needs the scope read."))
+            .WithDescription(
+                "The response has the cleaned `article` with its path, and `changes` and `notice` say what sanitising "
+                    + "removed. Nothing is fetched, so new pictures from other sites are missing."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "id",
+                    "The id of a stored article, to preview a `PUT` to it. The response then has the `difference` "
+                        + "from the current version, so the key needs the scope `read`."
+                )
+            )
             .Produces<ArticlePreview>()
             .ProducesProblem(400)
             .ProducesProblem(404);

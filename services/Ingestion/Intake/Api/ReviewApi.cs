@@ -19,23 +19,22 @@ internal static class ReviewApi
 
     public static void MapReview(this RouteGroupBuilder api)
     {
-        Describe(
-            api.MapPost("/articles/{id}/release", ReleaseAsync).AllowDiskReserve(),
-            "Release an item from review, now or at a time"
-        );
-        Describe(
-            api.MapPost("/articles/{id}/reject", RejectAsync).AllowDiskReserve(),
-            "Reject an item in review; a live version stays"
-        );
-
-        static void Describe(RouteHandlerBuilder endpoint, string summary) =>
-            endpoint
-                .Accepts<ReviewRequest>(isOptional: true, "application/json")
-                .WithSummary(summary)
-                .ProducesProblem(400)
-                .ProducesProblem(404)
-                .ProducesProblem(409)
-                .ProducesProblem(412);
+        api.MapPost("/articles/{id}/release", ReleaseAsync)
+            .TakesDecision()
+            .WithSummary("Release an item from review, now or at a time")
+            .WithDescription(
+                "Without a `time` it is published now, or when its own embargo ends. With the `tag` that you read, the "
+                    + "response is 412 if the source has sent another version. A rejected item can still be released. "
+                    + "An unknown field or any query parameter gets 400."
+            );
+        api.MapPost("/articles/{id}/reject", RejectAsync)
+            .TakesDecision()
+            .WithSummary("Reject an item in review; a live version stays")
+            .WithDescription(
+                "The item does not return when it is sent again unchanged, and is deleted after 30 days by default. "
+                    + "With the `tag` that you read, the response is 412 if the source has sent another version. An "
+                    + "unknown field or any query parameter gets 400."
+            );
     }
 
     /// <summary>Tells a client that wants to edit or kill an item in review what it can do instead.</summary>
@@ -128,6 +127,15 @@ internal static class ReviewApi
             && SectionLimit.Includes(sections, item.Pending!.Article)
             && filter.Matches(item.Pending.Article, item.Pending.Origin?.By);
     }
+
+    private static RouteHandlerBuilder TakesDecision(this RouteHandlerBuilder endpoint) =>
+        endpoint
+            .AllowDiskReserve()
+            .Accepts<ReviewRequest>(isOptional: true, "application/json")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(412);
 
     private static async Task<Results<Accepted<AcceptedArticle>, ProblemHttpResult>> ReleaseAsync(
         string id,

@@ -22,6 +22,10 @@ internal static class LivePostsApi
         api.MapPost("/articles/{id}/posts", PostAsync)
             .Accepts<LivePostRequest>("application/json")
             .WithSummary("Add a post to a live blog, or change the one that has the same guid")
+            .WithDescription(
+                "The article must be of the kind `Live`. The post is stored before the response, and reaches readers' "
+                    + "open pages immediately. A new post gets status 201, and a changed one 200."
+            )
             .SendsETag("revision")
             .Produces<LivePost>()
             .Produces<LivePost>(201)
@@ -34,6 +38,10 @@ internal static class LivePostsApi
             .AllowDiskReserve()
             .Accepts<LivePostRequest>("application/json")
             .WithSummary("Change, pin or mark a post; If-Match rejects the change if a newer revision exists")
+            .WithDescription(
+                "Fields that you leave out stay, and an empty or null `headline` removes the title. One post can be "
+                    + "pinned above the others, and key events are listed at the top."
+            )
             .SendsETag("revision")
             .Produces<LivePost>()
             .ProducesProblem(400)
@@ -43,6 +51,7 @@ internal static class LivePostsApi
             .ProducesProblem(413);
         api.MapDelete(OnePost, DeleteAsync)
             .WithSummary("Withdraw a post; this cannot be undone")
+            .WithDescription("It leaves every page immediately. The list of posts in the API still has its entry.")
             .SendsETag("revision")
             .Produces<LivePost>()
             .ProducesProblem(404)

@@ -17,15 +17,28 @@ internal static class SourcesApi
 {
     public static void MapSources(this RouteGroupBuilder api)
     {
+        MapReads(api);
+        MapChanges(api);
+        MapPolling(api);
+        MapOpml(api);
+    }
+
+    private static void MapReads(RouteGroupBuilder api)
+    {
         api.MapGet("/sources", async (SourceService sources, CancellationToken cancellation) =>
                 TypedResults.Ok(await sources.ListAsync(cancellation))
             )
             .Paged(new HostPaging())
-            .WithSummary("List all sources with their status");
+            .WithSummary("List all sources with their status")
+            .WithDescription("The list is sorted by name, and includes paused sources. Credentials are never shown.");
         api.MapGet("/sources/{id}", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.FindAsync(id, cancellation))
             )
             .WithSummary("Read one source")
+            .WithDescription(
+                "It has the settings, the state of polling, and problems such as `dropped` and `conflicts`. "
+                    + "Credentials are never shown."
+            )
             .ProducesProblem(404);
         api.MapGet(
                 "/sources/{id}/expiry",
@@ -33,51 +46,105 @@ internal static class SourcesApi
                     Answer(await expiry.PreviewAsync(id, days ?? 0, cancellation))
             )
             .WithSummary("Preview what a retention of some days would delete")
+            .WithDescription(
+                "It counts the old items that would expire and stay, and changes nothing. If `isComplete` is false, it "
+                    + "had time for only the oldest part of the archive. To apply the retention, set the source's "
+                    + "`retentionDays`."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "days",
+                    $"The retention in days after an item's last change, 1 to {FeedSource.MaxRetentionDays}. Without "
+                        + "it the response is 400."
+                )
+            )
             .ProducesProblem(400)
             .ProducesProblem(404)
             .ProducesProblem(503);
+    }
+
+    private static void MapChanges(RouteGroupBuilder api)
+    {
         api.MapPost("/sources", PostAsync)
             .Accepts<SourceSettings>("application/json")
             .WithSummary("Add a feed; without a name, discover the feed of a site")
+            .WithDescription(
+                "The source is polled at once. Without a `name`, the first feed that is found gives its URL and title. "
+                    + "A URL that is a source already gets 409."
+            )
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapPost("/sources/find", FindAsync)
             .ChangesNothing()
             .Accepts<SourceSettings>("application/json")
             .WithSummary("Discover the feeds at a site's URL without adding them")
+            .WithDescription(
+                "The site fetches `address`, with the `credentials` if you give them. Send a result's `address` to "
+                    + "`POST /api/sources` to add it."
+            )
             .ProducesProblem(400);
         api.MapPut("/sources/{id}", PutAsync)
             .AllowDiskReserve()
             .Accepts<SourceSettings>("application/json")
             .WithSummary("Change a source")
+            .WithDescription(
+                "It replaces the settings, but `policy`, `profile` and `credentials` stay if you leave them out. The "
+                    + "next poll is due at once, and reads all items again. If `address` gets another scheme, host or "
+                    + "port, the stored credentials are deleted, and `note` says so."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapDelete("/sources/{id}", DeleteAsync)
             .WithSummary("Remove a source; its articles stay")
+            .WithDescription(
+                "Polling stops, and a WebSub subscription ends with the hub's next delivery. To keep the settings, "
+                    + "pause it instead."
+            )
             .ProducesProblem(404);
+    }
+
+    private static void MapPolling(RouteGroupBuilder api)
+    {
         api.MapPost("/sources/{id}/poll", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.PollAsync(id, cancellation))
             )
             .AllowDiskReserve()
             .WithSummary("Poll a source now")
+            .WithDescription(
+                "The response comes when the poll has ended, and has its result. A paused source is polled too."
+            )
             .ProducesProblem(404);
         api.MapPost("/sources/{id}/pause", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.PauseAsync(id, cancellation))
             )
             .AllowDiskReserve()
             .WithSummary("Pause polling of a source")
+            .WithDescription("It lasts until you resume the source. Its settings and articles stay.")
             .ProducesProblem(404);
         api.MapPost("/sources/{id}/resume", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.ResumeAsync(id, cancellation))
             )
             .WithSummary("Resume polling of a paused source")
+            .WithDescription(
+                "The source is polled at once, and its count of failures is reset. This also resumes one that the site "
+                    + "paused because it failed too often."
+            )
             .ProducesProblem(404);
+    }
+
+    private static void MapOpml(RouteGroupBuilder api)
+    {
         api.MapGet("/sources.opml", ExportAsync)
             .WithSummary("Export all sources as OPML")
+            .WithDescription("Other feed readers can import the file, and so can `POST` on this URL.")
             .Produces<string>(200, "text/x-opml");
         api.MapPost("/sources.opml", ImportAsync)
             .Accepts<string>("text/x-opml", "application/xml", "text/xml")
             .WithSummary("Import sources from an OPML file")
+            .WithDescription(
+                "Feeds that are sources already stay as they are. The response counts the added and the known ones, "
+                    + "and gives the reason for each that was rejected."
+            )
             .ProducesProblem(400)
             .ProducesProblem(413);
     }
