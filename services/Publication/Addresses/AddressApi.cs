@@ -29,11 +29,19 @@ internal static class AddressApi
         api.MapGet("/site/address", (HttpRequest request) =>
                 TypedResults.Ok(request.HttpContext.RequestServices.GetAddresses().Report)
             )
-            .WithSummary("Tell whether this is the real site or a copy, and list its former addresses");
+            .WithSummary("Tell whether this is the real site or a copy, and list its former addresses")
+            .WithDescription(
+                "A site that starts at another URL holds back everything that it would send, until you confirm a move "
+                    + "or declare a copy."
+            );
         api.MapPost("/site/address/moved", async (AddressKeeper keeper, CancellationToken cancellation) =>
                 Respond(await keeper.ConfirmMoveAsync(cancellation))
             )
             .WithSummary("Confirm that the site has moved to its present address, and send what has waited")
+            .WithDescription(
+                "It also ends the hold that follows a restore. The response is 409 while the setting `Site__IsCopy` is "
+                    + "on."
+            )
             .ProducesProblem(409)
             .AllowDiskReserve()
             .Audit("address.moved");
@@ -41,6 +49,10 @@ internal static class AddressApi
                 TypedResults.Ok(await keeper.ConfirmCopyAsync(cancellation))
             )
             .WithSummary("Declare the site a copy, which sends nothing")
+            .WithDescription(
+                "Use it for a test site that was restored from a backup. `POST /api/site/address/moved` makes it the "
+                    + "real site later."
+            )
             .AllowDiskReserve()
             .Audit("address.copy");
 

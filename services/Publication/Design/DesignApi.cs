@@ -19,22 +19,38 @@ internal static class DesignApi
         var api = operators.MapGroup("/site");
         api.MapGet("/themes", ListAsync)
             .Paged(new HostPaging())
-            .WithSummary("List the shipped themes and the uploaded versions");
+            .WithSummary("List the shipped themes and the uploaded versions")
+            .WithDescription(
+                "The shipped themes come first, then the uploads, the newest first. The one that readers get has "
+                    + "`isActive`."
+            );
         api.MapPost("/themes", UploadAsync)
             .RequireSpareDisk()
             .Audit("theme.uploaded")
             .Accepts<byte[]>("application/zip", "*/*")
             .WithSummary("Check and store a theme; readers get it once it is activated")
+            .WithDescription(
+                $"Send a zip of at most {ThemeZip.MaxBytes / 1_000_000} MB as the body; the same files give the same "
+                    + "version. If it fails the check, status 400 has one error on each line of `detail`. A site keeps "
+                    + "200 versions, and then responds with 409."
+            )
             .Produces<ThemeVersion>(StatusCodes.Status201Created)
             .ProducesProblem(400)
             .ProducesProblem(413);
         api.MapGet("/themes/{id}/zip", DownloadAsync)
             .WithSummary("Download a theme")
+            .WithDescription(
+                "The zip can be changed and uploaded as a new version. Shipped themes can be downloaded too."
+            )
             .Produces<byte[]>(contentType: "application/zip")
             .ProducesProblem(404);
         api.MapPost("/themes/{id}/activate", ActivateAsync)
             .Audit("settings.changed")
             .WithSummary("Show a theme to readers, as a new version of the settings")
+            .WithDescription(
+                "To roll back, activate an earlier version. To look first, send `{\"theme\": \"ID\"}` to `POST "
+                    + "/api/site/settings/preview`."
+            )
             .Versioned()
             .Produces<SettingsVersion>()
             .ProducesProblem(404)
@@ -42,6 +58,10 @@ internal static class DesignApi
         api.MapDelete("/themes/{id}", DeleteAsync)
             .Audit("theme.deleted")
             .WithSummary("Delete an uploaded version that is not active")
+            .WithDescription(
+                "The active theme and shipped themes get 409. If you restore settings that name a deleted theme, the "
+                    + "current theme stays."
+            )
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(404)
             .ProducesProblem(409);
@@ -49,6 +69,10 @@ internal static class DesignApi
             .RequireSpareDisk()
             .Accepts<byte[]>("font/woff2", "font/woff", "font/ttf", "font/otf", "*/*")
             .WithSummary("Upload a font; pages use it once the setting fonts has its id")
+            .WithDescription(
+                $"Send a WOFF2, WOFF, TTF or OTF file of at most {ThemePackage.MaxFileBytes / 1_000_000} MB as the "
+                    + "body. A zip or a collection gets 415. The same file gets the same id."
+            )
             .Produces<UploadedFont>(StatusCodes.Status201Created)
             .ProducesProblem(413)
             .ProducesProblem(415);

@@ -19,16 +19,28 @@ internal static class LanguagesApi
         group
             .MapGet("", ListAsync)
             .Paged(new HostPaging(Key: "language"))
-            .WithSummary("List the uploaded translations of the interface");
+            .WithSummary("List the uploaded translations of the interface")
+            .WithDescription(
+                "Each is checked against the texts of the running release. Languages that ship with Broadsheet are "
+                    + "listed only if you have uploaded a file for them."
+            );
         group
             .MapGet("/{id}", DownloadAsync)
             .WithSummary("Get the file to translate for a BCP 47 tag")
+            .WithDescription(
+                "The file has every text, in English where the language lacks it, with each plural form that the "
+                    + "language needs. Weblate knows the format as i18next JSON v4."
+            )
             .Produces<Dictionary<string, Dictionary<string, string>>>()
             .ProducesProblem(400);
         group
             .MapPut("/{id}", UploadAsync)
             .Audit("translation.uploaded")
             .WithSummary("Upload a translation, which replaces that language's earlier one")
+            .WithDescription(
+                "If a text has an error or the file changes no text, the response is 400 and nothing is saved. Unknown "
+                    + $"keys are ignored. A site can have {MaxLanguages} translations."
+            )
             .Accepts<Dictionary<string, Dictionary<string, string>>>("application/json")
             .Produces<LanguageReport>()
             .ProducesProblem(400);
@@ -36,6 +48,10 @@ internal static class LanguagesApi
             .MapDelete("/{id}", DeleteAsync)
             .Audit("translation.removed")
             .WithSummary("Remove an uploaded translation")
+            .WithDescription(
+                "The language goes back to the texts that ship with Broadsheet. The response is 404 if nothing was "
+                    + "uploaded for it."
+            )
             .Produces(204)
             .ProducesProblem(404);
     }

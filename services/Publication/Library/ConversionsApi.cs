@@ -17,6 +17,11 @@ internal static class ConversionsApi
             .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithSummary("Queue a recording whose conversion has failed or never ran")
+            .WithDescription(
+                "The conversion runs in the background, and `GET /api/media/{id}` shows its progress. A file that "
+                    + "would lose content which readers get now is rejected with 409; convert it again with "
+                    + "`allowLoss`."
+            )
             .ProducesProblem(404)
             .ProducesProblem(409)
             .ProducesProblem(503);
@@ -31,7 +36,17 @@ internal static class ConversionsApi
             .WithSummary(
                 "Queue some recordings that were never prepared; repeat with after=NEXT until there is no next"
             )
-            .WithDescription("A file that would lose more than its location is held, unless allowLoss is true.")
+            .WithDescription(
+                "Use it for the recordings that an earlier release stored. `GET` on this URL shows the remaining work."
+            )
+            .WithMetadata(
+                new ApiParameter("after", "The `next` of the previous response. Leave it out to begin."),
+                new ApiParameter(
+                    "allowLoss",
+                    "With `true`, files that would lose more than their location are queued too. By default they are "
+                        + "held."
+                )
+            )
             .ProducesProblem(503);
         api.MapGet("/recordings/conversions", (MediaClient media, CancellationToken cancellation) =>
                 RespondAsync(media.ReportConversionsAsync(cancellation))
@@ -39,12 +54,19 @@ internal static class ConversionsApi
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("Count the pending conversions, and list the failed ones")
+            .WithDescription(
+                "It gives the problems of the first hundred failures. Retry one with `POST "
+                    + "/api/recordings/{id}/conversion`."
+            )
             .ProducesProblem(503);
         api.MapGet("/recordings/conversions/held", ListHeldAsync)
             .Paged(new HostPaging())
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("List the earlier recordings that are not converted, because they would lose content")
+            .WithDescription(
+                "To accept the loss for one, send `allowLoss` to `POST /api/recordings/{id}/reconversion`."
+            )
             .ProducesProblem(503);
         MapOriginals(api.MapGroup("/recordings/{id}").ProducesProblem(503));
     }
@@ -55,12 +77,21 @@ internal static class ConversionsApi
             .RequireSpareDisk()
             .Accepts<ReconversionOrder>(isOptional: true, "application/json")
             .WithSummary("Convert a recording again from its original, with other sound tracks if you name them")
+            .WithDescription(
+                "Without a body, the last choice of tracks stays. The result gets a new `playback.path`, and the URLs "
+                    + "of earlier results redirect to it. The response is 409 while a conversion runs, and 410 if the "
+                    + "original is needed and gone. A file with `source.atRisk` needs `allowLoss`."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404)
             .ProducesProblem(409)
             .ProducesProblem(410);
         one.MapGet("/subtitles/{number:int}", ReadSubtitlesAsync)
             .WithSummary("Read subtitles that were embedded in a recording, for videos[].captions[].text")
+            .WithDescription(
+                "The response has the track as WebVTT, and changes no article. A key with a section limit needs access "
+                    + "to all articles that use the recording."
+            )
             .ProducesProblem(404)
             .ProducesProblem(413)
             .ProducesProblem(422);
@@ -68,6 +99,10 @@ internal static class ConversionsApi
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("Download a recording as it was uploaded, with its location")
+            .WithDescription(
+                "The file still has the metadata that readers do not get. `source.hasOriginal` in `GET "
+                    + "/api/media/{id}` tells whether the site has kept it."
+            )
             .Produces<byte[]>(contentType: "application/octet-stream")
             .ProducesProblem(404);
         one.MapPost(
@@ -81,6 +116,16 @@ internal static class ConversionsApi
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("application/octet-stream", "*/*")
             .WithSummary("Send a recording's file from a backup, to get back what release 0.5 removed from it")
+            .WithDescription(
+                "The parts in the response, such as subtitles, tags and further sound tracks, become public again at "
+                    + "the same URL. The location stays removed. A recording that has lost nothing stays as it is."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "dryRun",
+                    "With `true`, the response lists the parts and nothing changes. By default they are recovered."
+                )
+            )
             .ProducesProblem(422);
     }
 

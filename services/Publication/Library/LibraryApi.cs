@@ -31,10 +31,22 @@ internal static class LibraryApi
     {
         api.MapGet("/media", ListAsync)
             .WithSummary("Search the media library: pictures, videos, sound files and documents, the newest first")
+            .WithDescription(
+                "Without parameters it lists all files. A key with a section limit gets only those that its sections "
+                    + "may see."
+            )
             .WithMetadata(
-                new ApiParameter("q", "Words or parts of words in the file name, caption, credit, alt or keywords."),
-                new ApiParameter("kind", "picture, video, audio or document."),
-                new ApiParameter("filter", "no-alt, rights-ending or rights-ended.")
+                new ApiParameter(
+                    "q",
+                    "Words or parts of words in the file name, caption, credit, alt or keywords, or a file's id; at "
+                        + "most 200 characters."
+                ),
+                new ApiParameter("kind", "`picture`, `video`, `audio` or `document`. By default all are listed."),
+                new ApiParameter(
+                    "filter",
+                    "`no-alt` for pictures without alternative text, `rights-ending` for files whose right ends at "
+                        + "any later time, or `rights-ended`."
+                )
             )
             .Paged(new StorePaging(DefaultLimit: 50, MaxLimit: 500, "[0-9]{17}[0-9a-f]{32}"))
             .Produces<MediaListPage>()
@@ -44,6 +56,10 @@ internal static class LibraryApi
                 Respond(await FindAsync(id, request, library))
             )
             .WithSummary("Read a file of the media library")
+            .WithDescription(
+                "The response has the file's details, and its `url` has the content. For a recording it also shows "
+                    + "`playback`, `source`, `omissions` and any unfinished `conversion`."
+            )
             .SendsETag()
             .Produces<MediaItem>()
             .ProducesProblem(404)
@@ -52,6 +68,10 @@ internal static class LibraryApi
             .Declare(SectionReach.Handler, EndpointEffect.Private)
             .Accepts<MediaPatch>("application/merge-patch+json", "application/json")
             .WithSummary("Change the words, the focal point or the end of the right of a file (RFC 7396)")
+            .WithDescription(
+                "Null clears a field, and an empty `alt` marks a picture as decorative. `focus` and `rightsEnd` change "
+                    + "every page with the file, so the key must reach all its uses and must not be reviewed."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .SendsETag()
             .Produces<MediaItem>()
@@ -60,11 +80,18 @@ internal static class LibraryApi
             .ProducesProblem(503);
         api.MapGet(FilePath + "/uses", ListUsesAsync)
             .WithSummary("List the articles, fronts and pages that use a file")
+            .WithDescription(
+                $"It has up to {MediumUse.MostListed} articles, the newest first. `hasMore` tells of further ones, "
+                    + "including those beyond the key's sections."
+            )
             .Produces<MediaUseReport>()
             .ProducesProblem(404)
             .ProducesProblem(503);
         api.MapGet(FilePath + "/preview", PreviewAsync)
             .WithSummary("Read a picture as JPEG, also one that readers cannot load")
+            .WithDescription(
+                "Use it to show editors a picture whose right has ended, or that only withdrawn articles use."
+            )
             .Produces<byte[]>(contentType: "image/jpeg")
             .ProducesProblem(404)
             .ProducesProblem(503);

@@ -22,6 +22,11 @@ internal static class MediaApi
             .RequireScope(KeyScope.Operate)
             .Declare(SectionReach.Site)
             .WithSummary("Move some pictures to S3; repeat the request with after=NEXT until the response has no next")
+            .WithDescription(
+                "Each picture is copied with its renditions and verified before the old copy is deleted. Video, audio "
+                    + "and documents stay where they are. The response is 409 if the site has no bucket."
+            )
+            .WithMetadata(new ApiParameter("after", "The `next` of the previous response. Leave it out to begin."))
             .Produces<MediaMoveReport>()
             .ProducesProblem(409)
             .ProducesProblem(503);
@@ -32,12 +37,19 @@ internal static class MediaApi
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
             .WithSummary("Upload a picture")
             .WithDescription(
-                "Send the file as the body; its type is detected. The response's id goes in pictures[].mediaId. "
-                    + "The parameter focus sets the focal point for crops: fractions from the left and the top, "
-                    + "like 0.5,0.25. The parameter name is the file's name in the media library, which also gets the "
-                    + "caption and credit from XMP, IPTC or Exif. Metadata, location included, is stripped from the "
-                    + "picture. GIF and WebP keep their motion; omissions lists the parts that readers do not get. "
-                    + "HEIC is rejected: export it as JPEG."
+                $"Send a file of at most {Limit / (1024 * 1024)} MB as the body; its type is detected. The response's "
+                    + "`id` goes in `pictures[].mediaId` of an article. The library gets the caption and credit from "
+                    + "XMP, IPTC or Exif, and then all metadata, location included, is stripped. GIF and WebP keep "
+                    + "their motion, and `omissions` lists the parts that readers do not get. HEIC is rejected: export "
+                    + "it as JPEG."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "focus",
+                    "The focal point that crops keep: two fractions from 0 to 1, from the left and from the top, such "
+                        + "as `0.5,0.25`. By default the site finds one."
+                ),
+                new ApiParameter("name", "The file's name in the media library.")
             )
             .ProducesProblem(400)
             .ProducesProblem(413)

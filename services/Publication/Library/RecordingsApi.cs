@@ -12,6 +12,11 @@ namespace Broadsheet.Publication.Library;
 /// <summary>Endpoints for videos, audio files and documents. A client uploads one, and uses its URL.</summary>
 internal static class RecordingsApi
 {
+    private static readonly ApiParameter UploadParameter = new(
+        "upload",
+        "The `id` of a complete upload from `POST /api/uploads`, in place of the body."
+    );
+
     public static void MapRecordings(this RouteGroupBuilder api)
     {
         api.MapPost("/recordings", PostAsync)
@@ -21,12 +26,13 @@ internal static class RecordingsApi
             .Accepts<byte[]>(isOptional: true, "video/mp4", "video/webm", "audio/mpeg", "*/*")
             .WithSummary("Upload a video or an audio file")
             .WithDescription(
-                "Send a file of at most 8 GB as the body; its type is detected. A site without ffmpeg takes MP4, WebM "
-                    + "and MP3. The response's url goes in videos[].address or audio[].address at once. With "
-                    + "isPending, it plays when the conversion has ended: GET /api/media/{id} has the progress. "
-                    + "The parameter name is the file's name in the media library. "
-                    + "upload takes a file from /api/uploads instead of the body."
+                $"Send a file of at most {Recording.MaxBytes >> 30} GB as the body; its type is detected. Put the "
+                    + "response's `url` in `videos[].address` or `audio[].address` at once. With `isPending`, it plays "
+                    + "when the conversion has ended: `GET /api/media/{id}` has the progress. A file that is no "
+                    + "recording gets 415, and so does anything but MP4, M4A, WebM and MP3 on a site without a "
+                    + "Transcoder. A damaged or truncated file gets 422."
             )
+            .WithMetadata(new ApiParameter("name", "The file's name in the media library."), UploadParameter)
             .ProducesProblem(404)
             .ProducesProblem(409)
             .ProducesProblem(413)
@@ -40,9 +46,17 @@ internal static class RecordingsApi
             .Accepts<byte[]>(isOptional: true, "application/pdf", "*/*")
             .WithSummary("Upload a PDF or an office document")
             .WithDescription(
-                "Send a PDF, Word, Excel, PowerPoint, OpenDocument, CSV or TXT file of at most 500 MB as the body. "
-                    + "Link to the response's url in the body of an article or a page. The parameter name is the "
-                    + "file's name. upload takes a file from /api/uploads instead of the body."
+                "Send a PDF, Word, Excel, PowerPoint, OpenDocument, CSV or TXT file of at most "
+                    + $"{Recording.MaxDocumentBytes >> 20} MB as the body. The content decides the type, and any other "
+                    + "gets 415. Link to the response's `url` in the body of an article or a page."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "name",
+                    "The file's name, which also goes into its URL; by default `document`. That of a text file must "
+                        + "end in `.csv` or `.txt`."
+                ),
+                UploadParameter
             )
             .ProducesProblem(404)
             .ProducesProblem(409)
@@ -54,6 +68,10 @@ internal static class RecordingsApi
         api.MapSubtitles();
         api.MapDelete("/recordings/{id}", DeleteAsync)
             .WithSummary("Delete a video, an audio file or a document, also if articles use it")
+            .WithDescription(
+                "This cannot be undone. `DELETE /api/media/{id}` deletes a file only if nothing uses it. A key with a "
+                    + "section limit needs access to all articles that use the file."
+            )
             .ProducesProblem(404)
             .ProducesProblem(503);
     }

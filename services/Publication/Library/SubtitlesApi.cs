@@ -22,8 +22,16 @@ internal static class SubtitlesApi
             .Accepts<byte[]>("text/vtt", "application/x-subrip", "*/*")
             .WithSummary("Convert a file of subtitles to WebVTT")
             .WithDescription(
-                "Send an SRT, WebVTT or ASS file as the body. The response's text goes in videos[].captions[].text. "
-                    + "A file that is not Unicode is read in the code page of language, by default the site's."
+                $"Send an SRT, WebVTT or ASS file of at most {CaptionParser.MaxFileLength / 1_000_000} MB as the body; "
+                    + "nothing is stored. The response's `text` goes in `videos[].captions[].text`, and `unreadLines` "
+                    + "names cues with faulty times."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "language",
+                    "A BCP 47 tag such as `fa`; by default the site's language. A file that is not Unicode is read in "
+                        + "its code page."
+                )
             )
             .ProducesProblem(400)
             .ProducesProblem(413)

@@ -17,8 +17,16 @@ internal static class UploadsApi
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithSummary("Begin to upload a recording or an export in parts")
             .WithDescription(
-                "size is that of the whole file in bytes. When all parts are sent, give the id as the parameter "
-                    + "upload of POST /api/recordings or POST /api/imports."
+                "Send the parts to the URL in `Location`. Then give the `id` as the parameter `upload` of `POST "
+                    + "/api/recordings`, `/api/media/documents` or `/api/imports`. An upload expires a day after its "
+                    + "last part."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "size",
+                    $"The size of the whole file in bytes, which must be given. Over {Recording.MaxBytes >> 30} GB it "
+                        + "gets 413."
+                )
             )
             .ProducesProblem(400)
             .ProducesProblem(413)
@@ -29,18 +37,37 @@ internal static class UploadsApi
             )
             .Declare(SectionReach.None, EndpointEffect.Private)
             .RequireScope(KeyScope.Write)
-            .WithSummary("Read the offset at which an upload continues");
+            .WithSummary("Read the offset at which an upload continues")
+            .WithDescription(
+                "Call it after a part has failed. The upload is complete when `offset` equals `size`. One that was "
+                    + "used or cancelled, or has expired, gets 404."
+            );
         one.MapPatch("", AppendAsync)
             .RequireSpareDisk()
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>("application/octet-stream", "*/*")
             .WithSummary("Add the part that starts at offset; each but the last is a multiple of 1,048,576 bytes")
+            .WithDescription(
+                "Send one part at a time, in order; the response has the next `offset`. A part of the wrong size gets "
+                    + "400, but its whole megabytes before the fault are kept. Parts that overlap get 409 and discard "
+                    + "the upload."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "offset",
+                    "The position of the part's first byte in the file; by default 0. Any other than the upload's "
+                        + "`offset` gets 409."
+                )
+            )
             .ProducesProblem(400)
             .ProducesProblem(409);
         one.MapDelete("", DeleteAsync)
             .Declare(SectionReach.None, EndpointEffect.Private)
-            .WithSummary("Cancel an upload");
+            .WithSummary("Cancel an upload")
+            .WithDescription(
+                "The stored parts are deleted. Without this request, they expire a day after the last one."
+            );
     }
 
     private static async Task<Results<Created<Upload>, ProblemHttpResult>> BeginAsync(

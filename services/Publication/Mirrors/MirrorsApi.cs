@@ -21,11 +21,16 @@ internal static class MirrorsApi
                 TypedResults.Ok(await mirrors.ListAsync(cancellation))
             )
             .Paged(new HostPaging(Key: "host"))
-            .WithSummary("List all mirrors, and whether each is enabled and reachable");
+            .WithSummary("List all mirrors, and whether each is enabled and reachable")
+            .WithDescription("The mirrors come from the setting `Site:Mirrors`; the API cannot add or remove one.");
         api.MapPut("/mirrors/{host}", PutAsync)
             .AllowDiskReserve()
             .Accepts<MirrorSettings>("application/json")
             .WithSummary("Enable or disable a mirror immediately")
+            .WithDescription(
+                "Enabling it also checks whether it is reachable. Status 202 means that the change is stored while the "
+                    + "broker is down; gateways then read it within five seconds."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404);
     }

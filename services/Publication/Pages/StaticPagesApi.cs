@@ -22,12 +22,20 @@ internal static class StaticPagesApi
                 TypedResults.Ok(await editor.ListAsync(RequestActor.GetSections(request), cancellation))
             )
             .Paged(new HostPaging("pages"))
-            .WithSummary("List all static pages in the order of the footer");
+            .WithSummary("List all static pages in the order of the footer")
+            .WithDescription(
+                "Pages from Markdown files come first. Unpublished pages are included, and the entries have no body. A "
+                    + "key with a section limit gets only the pages below its sections."
+            );
         pages
             .MapPost("", (HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
                 SaveAsync(null, request, editor, time)
             )
             .WithSummary("Add a static page")
+            .WithDescription(
+                "It is public at once, unless you set `isDraft`; a page cannot be scheduled or restricted. Without a "
+                    + "`path`, the title gives one. A path that another page or the site itself uses gets 409."
+            )
             .Accepts<PageRequest>("application/json")
             .SendsETag()
             .Produces<StaticPageReport>(201)
@@ -37,17 +45,29 @@ internal static class StaticPagesApi
             .MapPut("/order", OrderAsync)
             .Declare(SectionReach.Site)
             .WithSummary("Order the static pages in the footer")
+            .WithDescription(
+                "The pages in `ids` come first, and the others follow in their present order. An unknown id gets 409. "
+                    + "So does that of a Markdown file, because those always lead."
+            )
             .Accepts<PageOrder>("application/json")
             .Produces(204)
             .ProducesProblem(400)
             .ProducesProblem(409);
         var one = pages.MapGroup("/{id}").ProducesProblem(404).ProducesProblem(409);
+        MapPage(one);
+    }
+
+    private static void MapPage(RouteGroupBuilder one)
+    {
         one.MapGet(
                 "",
                 async (string id, HttpRequest request, StaticPageEditor editor, CancellationToken cancellation) =>
                     Respond(await editor.FindAsync(id, RequestActor.GetSections(request), cancellation))
             )
             .WithSummary("Read a static page")
+            .WithDescription(
+                "Unlike the list, it has `body` and `pictures`. A page that comes from a Markdown file gets 409."
+            )
             .SendsETag()
             .Produces<StaticPageReport>();
         one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
@@ -55,6 +75,11 @@ internal static class StaticPagesApi
             )
             .AllowDiskReserve()
             .WithSummary("Change, rename, hide, publish or unpublish a static page")
+            .WithDescription(
+                "Fields that you leave out stay. A new `path` gives the page a new id, and the old URL of a published "
+                    + "page redirects. A path that is taken gets 409, and so does a page that comes from a Markdown "
+                    + "file."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<PageRequest>("application/json", "application/merge-patch+json")
             .SendsETag()
@@ -62,6 +87,10 @@ internal static class StaticPagesApi
             .ProducesProblem(400);
         one.MapPost("/merge", MergeAsync)
             .WithSummary("Delete a static page and redirect its URL to another")
+            .WithDescription(
+                "The target in `into` must be another published page, or the response is 409. It keeps its own text, "
+                    + "and the response shows it."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<PageMerge>("application/json")
             .SendsETag()
@@ -69,6 +98,9 @@ internal static class StaticPagesApi
             .ProducesProblem(400);
         one.MapDelete("", DeleteAsync)
             .WithSummary("Delete a static page")
+            .WithDescription(
+                "This cannot be undone, and leaves no redirect. To keep the URL working, merge the page into another."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .Produces(204);
     }

@@ -31,12 +31,20 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
         var group = api.MapGroup("")
             .ProducesProblem(400)
             .WithMetadata(
-                new ApiParameter("days", $"Number of days, 1 to {ReadStore.KeptDays}; 30 by default.", IsInteger: true),
-                new ApiParameter("to", "The last day, like 2026-05-03; today by default.")
+                new ApiParameter(
+                    "days",
+                    $"The length of the period in days, 1 to {ReadStore.KeptDays}; by default 30.",
+                    IsInteger: true
+                ),
+                new ApiParameter("to", "The last day of the period, such as `2026-05-03`; by default today.")
             );
         group
             .MapGet("/reads", (HttpRequest request, ReadsApi reads) => reads.GetAsync(request, null))
             .WithSummary("Count the reads of each day, and list the most read articles and where readers came from")
+            .WithDescription(
+                "The response has every day of the period, the oldest first, in the publication's time zone. A key "
+                    + $"with a section limit gets its articles from among the site's {MaxCandidates} most read."
+            )
             .WithMetadata(
                 new ApiParameter(
                     "limit",
@@ -50,6 +58,10 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             )
             .Declare(SectionReach.Article)
             .WithSummary("Count the reads of an article on each day")
+            .WithDescription(
+                "The response has every day of the period, the oldest first. After three days, a day keeps only its "
+                    + "1,000 most read articles, and the others show 0."
+            )
             .ProducesProblem(404);
     }
 

@@ -26,36 +26,72 @@ internal static class RedirectsApi
         redirects
             .MapGet("", ListAsync)
             .WithSummary("List redirects by their old URLs; q finds a text in either URL")
+            .WithDescription(
+                "Patterns follow all exact rules. A search reads for eight seconds at most, so follow the next page "
+                    + "even if one is empty. The `formerUrls` of articles are not in this list."
+            )
+            .WithMetadata(new ApiParameter("q", "A text that the old URL or the target contains, in any case."))
             .Paged(new StorePaging(DefaultLimit, MaxLimit))
             .Produces<RedirectListPage>()
             .ProducesProblem(400);
         redirects
             .MapPost("", (HttpRequest request, RedirectTable table) => SaveAsync(null, request, table))
             .WithSummary("Add a redirect")
+            .WithDescription(
+                "A rule applies only where the site has no page, or only a withdrawn article; otherwise it has "
+                    + "`isShadowed`. An old URL that has a rule already gets 409, and so does a redirect loop."
+            )
             .Accepts<RedirectRequest>("application/json")
             .SendsETag()
             .Produces<ListedRedirect>(201)
             .ProducesProblem(400)
             .ProducesProblem(409);
-        redirects.MapGet("/csv", ExportAsync).WithSummary("Export all redirects as CSV").Produces<string>(200, Csv);
+        MapFiles(redirects);
+        MapRule(redirects);
+    }
+
+    private static void MapFiles(RouteGroupBuilder redirects)
+    {
+        redirects
+            .MapGet("/csv", ExportAsync)
+            .WithSummary("Export all redirects as CSV")
+            .WithDescription("The file has exact rules and patterns, and `POST` on this URL reads it again.")
+            .Produces<string>(200, Csv);
         redirects
             .MapPost("/csv", ImportAsync)
             .WithSummary("Add or replace redirects from CSV, or from Ghost's redirects.yaml or redirects.json")
+            .WithDescription(
+                $"The format is detected from the content. A file can have 50,000 rows and {MaxFileBytes / 1_000_000} "
+                    + "MB, and the response lists invalid rows. After 15 seconds it reports the unprocessed rows as "
+                    + "`remaining`; send the same file again to continue."
+            )
             .Accepts<string>(Csv, "*/*")
             .Produces<RedirectImportReport>()
             .ProducesProblem(400)
             .ProducesProblem(413);
+    }
+
+    private static void MapRule(RouteGroupBuilder redirects)
+    {
         redirects
             .MapGet("/{id}", async (string id, HttpContext context, RedirectTable table) =>
                 Respond(await table.FindAsync(id, context.RequestAborted))
             )
             .WithSummary("Read a redirect")
+            .WithDescription(
+                "A pattern is returned as a regular expression. `isShadowed` tells whether an existing page keeps the "
+                    + "rule from applying."
+            )
             .SendsETag()
             .Produces<ListedRedirect>()
             .ProducesProblem(404);
         redirects
             .MapPut("/{id}", (string id, HttpRequest request, RedirectTable table) => SaveAsync(id, request, table))
             .WithSummary("Replace a redirect")
+            .WithDescription(
+                "Without `from` the old URL stays, and another `from` gives the rule a new id. An old URL that has "
+                    + "another rule gets 409, and so does a redirect loop."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<RedirectRequest>("application/json")
             .SendsETag()
@@ -66,6 +102,7 @@ internal static class RedirectsApi
         redirects
             .MapDelete("/{id}", DeleteAsync)
             .WithSummary("Delete a redirect")
+            .WithDescription("Browsers that have followed a permanent redirect may go on remembering it.")
             .WithMetadata(ApiParameter.IfMatch)
             .Produces(204)
             .ProducesProblem(404);

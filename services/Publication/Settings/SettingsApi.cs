@@ -35,12 +35,20 @@ internal static class SettingsApi
                 Respond(await editor.ReadAsync(context.RequestAborted))
             )
             .WithSummary("Read the site's settings, and which of them the configuration fixes")
+            .WithDescription(
+                "These are the values in force, defaults included. The settings under `fixed` cannot be changed "
+                    + "through the API."
+            )
             .SendsETag()
             .Produces<SettingsVersion>();
         api.MapPatch("/settings", ChangeAsync)
             .Audit("settings.changed")
             .Accepts<SiteSettings>("application/json", "application/merge-patch+json")
             .WithSummary("Change settings at once; each field replaces its setting, and null resets it")
+            .WithDescription(
+                "A list or an object is replaced as a whole. Each change makes a version that you can restore, and a "
+                    + "request that changes nothing makes none. Check `warnings` in the response."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .SendsETag()
             .Produces<SettingsVersion>()
@@ -50,9 +58,25 @@ internal static class SettingsApi
             .ChangesNothing()
             .Accepts<SiteSettings>("application/json")
             .WithSummary("Render the page at a path with changed settings; nothing is stored")
+            .WithDescription(
+                "The body is that of `PATCH /api/site/settings`, and is checked in the same way. `warnings` names the "
+                    + "effects that the change would have on members."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "path",
+                    "The path of the page, beginning with a slash, such as `/news`; by default the home page."
+                )
+            )
             .Produces<SettingsPreview>()
             .ProducesProblem(400)
             .ProducesProblem(409);
+        MapVersions(api);
+        MapPictures(api);
+    }
+
+    private static void MapVersions(RouteGroupBuilder api)
+    {
         api.MapGet("/settings/versions", ListAsync)
             .Paged(
                 new StorePaging(DefaultLimit, MaxLimit, StorePaging.Number)
@@ -62,12 +86,23 @@ internal static class SettingsApi
                 }
             )
             .WithSummary("List the versions of the settings, the newest first")
+            .WithDescription(
+                "The first is the current one. Each tells who changed which settings, and version 1 is the state "
+                    + "before any change."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "before",
+                    "Only versions with a lower number than this, which is at least 1. `after` takes precedence."
+                )
+            )
             .Produces<IReadOnlyList<SettingsVersion>>()
             .ProducesProblem(400);
         api.MapGet("/settings/versions/{version}", async (int version, SettingsEditor editor, HttpContext context) =>
                 Respond(await editor.FindAsync(version, context.RequestAborted))
             )
             .WithSummary("Read a version of the settings")
+            .WithDescription("Settings that the version has not set are shown with today's defaults.")
             .SendsETag()
             .Produces<SettingsVersion>()
             .ProducesProblem(404);
@@ -76,14 +111,26 @@ internal static class SettingsApi
             )
             .Audit("settings.restored")
             .WithSummary("Make a new version of the settings with the values of an earlier one")
+            .WithDescription(
+                "The versions in between stay in the history. If that version's theme was deleted, the current theme "
+                    + "stays, and `warnings` says so."
+            )
             .WithMetadata(ApiParameter.IfMatch)
             .SendsETag()
             .Produces<SettingsVersion>()
             .ProducesProblem(400)
             .ProducesProblem(404);
+    }
+
+    private static void MapPictures(RouteGroupBuilder api)
+    {
         api.MapPost("/settings/pictures", UploadAsync)
             .Accepts<byte[]>("image/svg+xml", "image/png", "image/jpeg", "image/webp", "*/*")
             .WithSummary("Upload a logo or icon; readers get it once a setting has its id")
+            .WithDescription(
+                $"Send an SVG, PNG, JPEG or WebP file of at most {LogoReader.MaxBytes / 1_000_000} MB as the body. Set "
+                    + "its `id` as `logo`, `darkLogo` or `icon` within a week, or the upload expires."
+            )
             .Produces<SitePicture>(StatusCodes.Status201Created)
             .ProducesProblem(400)
             .ProducesProblem(413)
@@ -94,6 +141,9 @@ internal static class SettingsApi
                     : new Problem("There is no such picture. Upload it again.", 404).ToHttpResult()
             )
             .WithSummary("Read an uploaded logo or icon")
+            .WithDescription(
+                "The response is JSON, like that of the upload. A picture that no setting took within a week gets 404."
+            )
             .Produces<SitePicture>()
             .ProducesProblem(404);
     }

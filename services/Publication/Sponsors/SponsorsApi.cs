@@ -1,6 +1,7 @@
 using Broadsheet.Api;
 using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
+using Broadsheet.Publication.Reads;
 using Broadsheet.Site.Sponsors;
 
 namespace Broadsheet.Publication.Sponsors;
@@ -13,9 +14,17 @@ internal static class SponsorsApi
         var all = api.MapGroup("/site/sponsors");
         all.MapGet("", (SponsorEditor editor, CancellationToken cancellation) => editor.ListAsync(cancellation))
             .Paged(new HostPaging(Key: "sponsor.id"))
-            .WithSummary("List the sponsors with their views and clicks");
+            .WithSummary("List the sponsors with their views and clicks")
+            .WithDescription(
+                "Those that run today come first, and each group is sorted by name. The counts cover the last "
+                    + $"{ReadStore.KeptDays} days."
+            );
         all.MapPost("", (HttpRequest request, SponsorEditor editor) => SaveAsync(null, request, editor))
             .WithSummary("Add a sponsor")
+            .WithDescription(
+                "Upload its picture to `POST /api/media` first. A section that the site does not have is accepted, and "
+                    + "named in `unknownSections`. A site can have 1,000 sponsors, and then responds with 409."
+            )
             .Accepts<Sponsor>("application/json")
             .SendsETag()
             .Produces<SponsorReport>(201)
@@ -26,16 +35,25 @@ internal static class SponsorsApi
                 Respond(await editor.FindAsync(id, cancellation))
             )
             .WithSummary("Read a sponsor")
+            .WithDescription(
+                "The response also tells whether it runs today, and has its views and clicks of the last "
+                    + $"{ReadStore.KeptDays} days."
+            )
             .SendsETag()
             .Produces<SponsorReport>();
         one.MapPut("", (string id, HttpRequest request, SponsorEditor editor) => SaveAsync(id, request, editor))
             .WithSummary("Replace a sponsor")
+            .WithDescription("Fields that you leave out are reset. The id stays, and so do the views and clicks.")
             .WithMetadata(ApiParameter.IfMatch)
             .Accepts<Sponsor>("application/json")
             .SendsETag()
             .Produces<SponsorReport>()
             .ProducesProblem(400);
-        one.MapDelete("", DeleteAsync).WithSummary("Delete a sponsor").WithMetadata(ApiParameter.IfMatch).Produces(204);
+        one.MapDelete("", DeleteAsync)
+            .WithSummary("Delete a sponsor")
+            .WithDescription("Its views and clicks can no longer be read. To keep them, set `lastDay` instead.")
+            .WithMetadata(ApiParameter.IfMatch)
+            .Produces(204);
     }
 
     private static async Task<IResult> SaveAsync(string? id, HttpRequest request, SponsorEditor editor)

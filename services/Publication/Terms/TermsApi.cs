@@ -37,6 +37,10 @@ internal static class TermsApi
             )
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
             .DescribeChange($"Give {one} a photograph, which is cropped to {shape}")
+            .WithDescription(
+                $"Send the picture as the body, with at most {TermPhoto.MaxBytes / (1024 * 1024)} MB. It replaces the "
+                    + "earlier one."
+            )
             .ProducesProblem(413)
             .ProducesProblem(415);
         api.MapDelete(path, (string id, HttpRequest request, TermEditor editor) =>
@@ -44,7 +48,8 @@ internal static class TermsApi
                     editor.SetPhotoAsync(kind, key, [], version, limit)
                 )
             )
-            .DescribeChange($"Remove the photograph of {one}");
+            .DescribeChange($"Remove the photograph of {one}")
+            .WithDescription("All other fields stay. The request also succeeds if there is no photograph.");
     }
 
     private static void MapKind(RouteGroupBuilder api, TermKind kind, string plural, string one)
@@ -56,8 +61,13 @@ internal static class TermsApi
             )
             .RequireScope(KeyScope.Read)
             .Paged(new StorePaging(DefaultLimit, MaxLimit, StorePaging.Number))
-            .WithMetadata(new ApiParameter("text", "A part of the name."))
+            .WithMetadata(new ApiParameter("text", $"A part of the name, in any case; at most {MaxText} characters."))
             .WithSummary($"List {plural} with their numbers of articles, and the renames and merges under way")
+            .WithDescription(
+                "It has those that published articles use, and those that somebody has created. `moves` shows the "
+                    + "progress of renames and merges. The response is 503 while Rendering, which counts the articles, "
+                    + "is down."
+            )
             .Produces<TermListPage>()
             .ProducesProblem(400)
             .ProducesProblem(503);
@@ -66,10 +76,18 @@ internal static class TermsApi
             )
             .RequireScope(KeyScope.Read)
             .WithSummary($"Read {one}")
+            .WithDescription(
+                "Its version is 1 until somebody changes it. After a rename or a merge, the earlier id gets 404."
+            )
             .SendsETag()
             .Produces<TermReport>()
             .ProducesProblem(404)
             .ProducesProblem(503);
+        MapChanges(api, kind, path, one);
+    }
+
+    private static void MapChanges(RouteGroupBuilder api, TermKind kind, string path, string one)
+    {
         api.MapPost(path, async (HttpRequest request, TermEditor editor) =>
             {
                 var change = await RequestBody.ReadJsonAsync<TermChange>(request);
@@ -84,6 +102,9 @@ internal static class TermsApi
             .RequireScope(KeyScope.Write)
             .Accepts<TermChange>("application/json")
             .WithSummary($"Create {one}")
+            .WithDescription(
+                "You need this only to describe one before it has articles. A name that exists already gets 409."
+            )
             .SendsETag()
             .Produces<TermReport>(201)
             .ProducesProblem(400)
@@ -97,7 +118,12 @@ internal static class TermsApi
                 )
             )
             .Accepts<TermChange>("application/json")
-            .DescribeChange($"Rename, describe, order or hide {one}");
+            .DescribeChange($"Rename, describe, order or hide {one}")
+            .WithDescription(
+                "Fields that you leave out stay, and an empty string clears one. After a rename, the id follows the "
+                    + "name, the old URL redirects, and the articles move in the background. A name that exists "
+                    + "already gets 409: merge the two instead."
+            );
         api.MapPost(path + "/{id}/merge", (string id, HttpRequest request, TermEditor editor) =>
                 ChangeAsync(request, kind, id, async (key, version, limit) =>
                     await RequestBody.ReadJsonAsync<TermMerge>(request) is var merge && merge.Ok
@@ -106,7 +132,10 @@ internal static class TermsApi
                 )
             )
             .Accepts<TermMerge>("application/json")
-            .DescribeChange($"Merge {one} into another, which the response shows");
+            .DescribeChange($"Merge {one} into another, which the response shows")
+            .WithDescription(
+                "Its URL redirects, and its articles move in the background. `moves` in the list shows the progress."
+            );
         api.MapDelete(path + "/{id}", async (string id, HttpRequest request, TermEditor editor) =>
                 (
                     EntityVersion.Parse(request.Headers.IfMatch) is { } version
@@ -117,6 +146,10 @@ internal static class TermsApi
             .RequireScope(KeyScope.Write)
             .WithMetadata(ApiParameter.IfMatch)
             .WithSummary($"Delete {one} without articles")
+            .WithDescription(
+                "The response is 409 if it has published articles or subsections, or stands in `publication.json`. "
+                    + "Merge or hide it instead."
+            )
             .Produces(204)
             .ProducesProblem(404)
             .ProducesProblem(409)

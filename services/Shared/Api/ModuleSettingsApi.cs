@@ -30,6 +30,9 @@ public static class ModuleSettingsApi
                 Respond<T>(request, await store.ReadAsync(settings.Name, request.HttpContext.RequestAborted))
             )
             .WithSummary($"Read the settings of {settings.Name}")
+            .WithDescription(
+                "Settings that nobody has changed have their defaults. These are separate from `/api/site/settings`."
+            )
             .SendsETag(field: null)
             .Produces<T>();
         api.MapPatch(path, async (HttpRequest request, ModuleSettingsClient store) =>
@@ -38,6 +41,10 @@ public static class ModuleSettingsApi
             .Audit("settings.changed")
             .Accepts<T>("application/json", "application/merge-patch+json")
             .WithSummary($"Change settings of {settings.Name}; each field replaces its setting, and null resets it")
+            .WithDescription(
+                "Settings that you leave out stay, and a list or an object is replaced as a whole. An unknown field "
+                    + "gets 400. Earlier values are not kept."
+            )
             .Versioned(field: null)
             .Produces<T>()
             .ProducesProblem(400);
