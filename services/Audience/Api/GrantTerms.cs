@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Broadsheet.Audience.Api;
 
-/// <summary>The terms of a grant.</summary>
+/// <summary>The duration for which a member gets a tier. Any other field gets 400.</summary>
 /// <param name="End">Time at which it ends; by default never.</param>
 public sealed record GrantTerms(DateTimeOffset? End = null)
 {

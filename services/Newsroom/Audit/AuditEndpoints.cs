@@ -25,7 +25,18 @@ internal static class AuditEndpoints
                 }
             )
             .WithMetadata(new PersonLookup("Give the id of a person from GET /api/people as actor."))
-            .WithSummary("Read the newsroom's audit log, the newest first");
+            .WithSummary("Read the newsroom's audit log, the newest first")
+            .WithDescription(
+                "It has the acts of people and of API keys. If you give several filters, an entry must match all."
+            )
+            .WithMetadata(
+                new ApiParameter("actor", "The id of a person from `GET /api/people`, or `key:` and the id of a key."),
+                new ApiParameter(
+                    "action",
+                    "An action such as `person.disabled`, or the part before its dot for all of that kind."
+                ),
+                new ApiParameter("before", "The id of an entry, for older ones only. `after` takes precedence.")
+            );
     }
 
     private static async Task<AuditList> ListAsync(

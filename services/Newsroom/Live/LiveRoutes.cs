@@ -11,6 +11,13 @@ internal static class LiveRoutes
 {
     private const int MaxRequestBytes = 1_000_000;
 
+    private const string AllowDescription =
+        "The writer can then add posts in the newsroom, and edit their own. The response is 400 if the article is no "
+        + "live blog, or is outside the person's sections.";
+
+    private const string ForbidDescription =
+        "Their posts stay. The request also succeeds if they could not post there.";
+
     public static void AddLiveBlogs(this WebApplicationBuilder builder) =>
         builder.Services.AddScoped<LiveBlogEditor>().AddScoped<LiveWriters>();
 
@@ -75,6 +82,7 @@ internal static class LiveRoutes
                 .WithSummary(
                     isAllowed ? "Let a writer post to one live blog" : "Stop a writer from posting to a live blog"
                 )
+                .WithDescription(isAllowed ? AllowDescription : ForbidDescription)
                 .Produces(204)
                 .ProducesProblem(404);
             pages

@@ -31,6 +31,13 @@ internal static class DraftHistoryApi
                 }
             )
             .WithSummary("List the earlier texts of a draft, the newest first")
+            .WithDescription(
+                "The entries have no content, and the current text is not among them. Earlier texts are kept for 90 "
+                    + "days."
+            )
+            .WithMetadata(
+                new ApiParameter("before", "Only versions with a lower number than this. `after` takes precedence.")
+            )
             .Produces<DraftVersionPage>();
         versions
             .MapGet(
@@ -41,6 +48,10 @@ internal static class DraftHistoryApi
             .WithMetadata(Version)
             .SendsETag()
             .WithSummary("Read an earlier text, and the changes that restoring it would make")
+            .WithDescription(
+                "The field `difference` leads from the draft's current text to this one. A version that is no longer "
+                    + "kept gets 404."
+            )
             .Produces<DraftVersionReport>();
         versions
             .MapGroup("")
@@ -49,6 +60,10 @@ internal static class DraftHistoryApi
             .Require(Permissions.Write)
             .WithMetadata(Version)
             .WithSummary("Give the draft an earlier text; the current one becomes a version")
+            .WithDescription(
+                "Open editors follow, and a published article stays as it is until you publish the draft. A paywall "
+                    + "stays if the earlier text had none."
+            )
             .ProducesDraft();
     }
 

@@ -17,6 +17,23 @@ internal static class DraftsApi
     private const int DefaultShareHours = 72;
     private const int MaxShareHours = 30 * 24;
 
+    private static readonly object[] ListParameters =
+    [
+        new ApiParameter(
+            "view",
+            "`drafts` (the default) for all open ones, `mine` for the caller's own outside the bin, `waiting` for "
+                + "those that wait for the caller or for any editor, or `bin`."
+        ),
+        new ApiParameter("text", "Words that must all occur in the headline, standfirst or body, in any case."),
+        new ApiParameter("section", "The name or path of a section; its subsections are included."),
+        new ApiParameter(
+            "state",
+            "`Draft`, `InReview`, `Returned`, `Ready`, `Published` or `Binned`. It narrows the view, so `Binned` "
+                + "needs `view=bin`."
+        ),
+        new ApiParameter("owner", "A part of the owner's name, in any case."),
+    ];
+
     public static void MapDraftsApi(this RouteGroupBuilder drafts)
     {
         MapReads(drafts.MapGroup("").Require(Permissions.Read));
@@ -26,6 +43,11 @@ internal static class DraftsApi
             .MapPost("", CreateAsync)
             .AcceptsJson<NewDraft>()
             .WithSummary("Create a draft, or open the draft of a stored article or an item in review")
+            .WithDescription(
+                "New content gets status 201, and is checked only when you publish it. With `articleId` or `pageId` "
+                    + "the status is 200. A draft holds only content: `guid`, `formerUrls`, `notes` and the times of a "
+                    + "published article are ignored, and a future `embargo` gets 400."
+            )
             .ProducesDraft()
             .Produces<DraftReport>(StatusCodes.Status201Created);
         MapChanges(writes.MapGroup("/{id}").HonourIfMatch());
@@ -42,24 +64,29 @@ internal static class DraftsApi
         reads
             .MapGet("", ListAsync)
             .Paged(new StorePaging(DefaultLimit: 50, DraftLists.MaxLimit, "[0-9]+_.*"))
-            .WithMetadata(
-                new ApiParameter("view", "drafts (the default), mine, waiting or bin."),
-                new ApiParameter("text", "Words that the draft contains."),
-                new ApiParameter("section", "Name or path of a section."),
-                new ApiParameter("state", "Draft, InReview, Returned, Ready, Published or Binned."),
-                new ApiParameter("owner", "A part of the owner's name.")
-            )
+            .WithMetadata(ListParameters)
             .WithSummary("List drafts, the last changed first, without content and comments")
+            .WithDescription(
+                "By default it has the drafts that are neither published nor in the bin. If you give several filters, "
+                    + "a draft must match all."
+            )
             .Produces<DraftList>();
         var one = reads.MapGroup("/{id}").ProducesProblem(404);
         one.MapGet("", async (string id, DraftStore store, CancellationToken cancellation) =>
                 ToResponse(await store.FindAsync(id, cancellation))
             )
             .WithSummary("Read a draft")
+            .WithDescription(
+                "The response has its content in `article`, its state in the review, and the comments of colleagues."
+            )
             .ProducesDraft();
         one.MapGet("/check", CheckAsync)
             .SendsETag()
             .WithSummary("Check a draft before publishing")
+            .WithDescription(
+                "It changes nothing. The response has the checklist, the changes that readers will get, and "
+                    + "`conflicts` with other people's edits. A checklist item with `isRequired` stops publishing."
+            )
             .Produces<PublishCheck>();
     }
 
@@ -71,10 +98,26 @@ internal static class DraftsApi
                     : ToResponse(copy)
             )
             .WithSummary("Create a draft with the same content, but without slug, story, source and urgency")
+            .WithDescription(
+                "The copy belongs to the caller. It has none of the original's comments or earlier texts, and becomes "
+                    + "a new article or page when you publish it."
+            )
             .ProducesDraft(StatusCodes.Status201Created);
         one.MapPut("/article", ReplaceAsync)
             .AcceptsJson<JsonObject>()
             .WithSummary("Replace the content of a draft; open editors follow")
+            .WithDescription(
+                "Fields that you leave out are cleared, except `restrictedTo` and `translationOf`. An empty object "
+                    + $"gets 400, and a body over {JsonBody.MaxBytes / 1_000_000} MB 413. Status 409 means that "
+                    + "somebody saved at the same moment: repeat the request."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "version",
+                    "The version that you read; the response is 412 if the draft has another. It takes precedence "
+                        + "over `If-Match`."
+                )
+            )
             .ProducesDraft()
             .ProducesProblem(409)
             .ProducesProblem(413);
@@ -82,36 +125,71 @@ internal static class DraftsApi
             .AllowDiskReserve()
             .AcceptsJson<DraftChange>()
             .WithSummary("Set the state or the assignee of a draft")
+            .WithDescription(
+                "`Binned` and `Returned` leave a scheduled text on the schedule, unless you send `stopsSchedule`. A "
+                    + "step that the draft's state does not allow gets 409, and an assignee who cannot reach its "
+                    + "section 400."
+            )
             .ProducesDraft()
             .ProducesProblem(409);
         one.MapDelete("", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
                 (await workflow.DeleteAsync(id, cancellation)).Problem?.ToResult() ?? Results.NoContent()
             )
             .WithSummary("Delete a draft that is in the bin")
+            .WithDescription(
+                "This cannot be undone, but a published article stays. Any other draft gets 409: set its `state` to "
+                    + "`Binned` first."
+            )
             .Produces(204)
             .ProducesProblem(409);
+        MapComments(one);
+        MapSharingAndPublishing(one);
+    }
+
+    private static void MapComments(RouteGroupBuilder one)
+    {
         one.MapPost("/comments", CommentAsync)
             .AcceptsJson<NewComment>()
             .WithSummary("Add a comment for colleagues")
+            .WithDescription(
+                "Readers never see it. A draft holds 1,000 comments or 500,000 characters of them, and then responds "
+                    + "with 409. An unknown `parent` gets 404."
+            )
             .ProducesDraft();
         one.MapPatch("/comments/{comment}", ResolveAsync)
             .AcceptsJson<Resolution>()
             .WithSummary("Resolve or reopen a comment")
+            .WithDescription("The comment and its replies stay in the draft. The response has the whole draft.")
             .ProducesDraft();
+    }
+
+    private static void MapSharingAndPublishing(RouteGroupBuilder one)
+    {
         one.MapPost("/share", ShareAsync)
             .AcceptsJson<NewShare>(isOptional: true)
             .WithSummary("Create a share link for the preview, in place of the earlier one")
+            .WithDescription(
+                "Anybody who has `shareUrl` can read the preview without signing in. The link lasts "
+                    + $"{DefaultShareHours} hours by default, and ends when the text comes out. A repetition with the "
+                    + "same `Idempotency-Key` gets 409 instead of the link."
+            )
             .ProducesDraft()
             .ReturnsSecret();
         one.MapDelete("/share", async (string id, DraftWorkflow workflow, CancellationToken cancellation) =>
                 ToResponse(await workflow.ShareAsync(id, null, cancellation))
             )
             .WithSummary("Remove the share link")
+            .WithDescription("The link stops working at once. The request also succeeds for a draft without one.")
             .ProducesDraft();
         one.MapPost("/publish", PublishAsync)
             .Require(Permissions.Publish)
             .AcceptsJson<PublishOrder>(isOptional: true)
             .WithSummary("Publish or schedule a draft")
+            .WithDescription(
+                "Of a stored article only the edited fields are sent, so other people's changes stay. If somebody has "
+                    + "changed one of those fields, the response is 409 unless you send `overwrites`. Status 422 has "
+                    + "the `checklist` that stops it. The article's receipts tell when readers see it."
+            )
             .Produces<PublishReport>()
             .ProducesProblem(409)
             .ProducesProblem(422);

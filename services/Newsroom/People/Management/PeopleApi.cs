@@ -20,7 +20,10 @@ internal static class PeopleApi
         api.MapGet("", ListAsync)
             .Paged(new HostPaging("people"))
             .WithMetadata(new PersonLookup("Read the list, and compare the field email."))
-            .WithSummary("List the people of the newsroom and the open invitations");
+            .WithSummary("List the people of the newsroom and the open invitations")
+            .WithDescription(
+                "People are sorted by e-mail address, and disabled ones are included. Each page has all invitations."
+            );
         MapLinks(api);
         MapPerson(api.MapGroup("/{id}").ProducesProblem(404));
     }
@@ -31,18 +34,32 @@ internal static class PeopleApi
             .AllowDiskReserve()
             .ReturnsSecret()
             .WithSummary("Create the link for the first administrator")
+            .WithDescription(
+                "The link works once, for a day. The response is 409 if the site has an administrator. A repetition "
+                    + "with the same `Idempotency-Key` gets 409 instead of the link."
+            )
             .Produces<IssuedLink>()
             .ProducesProblem(409);
         api.MapPost("/recovery-link", RecoverAsync)
             .AllowDiskReserve()
             .ReturnsSecret()
             .WithSummary("Create a link with which a person sets a new password")
+            .WithDescription(
+                "Name the person in `email`. The link works once, for a day, and nothing changes until it is used. A "
+                    + "disabled person gets 409. So does a repetition with the same `Idempotency-Key`, instead of the "
+                    + "link."
+            )
             .Produces<IssuedLink>()
             .ProducesProblem(404);
         api.MapPost("/invitations", InviteAsync)
             .RunsAtMostOnce()
             .ReturnsSecret()
             .WithSummary("Invite a person")
+            .WithDescription(
+                "The link works once, for seven days, and is mailed only with `sendMail`. The invitation is created "
+                    + "whatever happens to the mail. An address that has an account gets 409. So does a repetition "
+                    + "with the same `Idempotency-Key`, even after an interrupted attempt."
+            )
             .Produces<InvitationResponse>()
             .ProducesProblem(409);
         api.MapPost("/invitations/{id}/revoke", async (string id, LinkIssuer issuer) =>
@@ -50,6 +67,7 @@ internal static class PeopleApi
             )
             .AllowDiskReserve()
             .WithSummary("Revoke an invitation")
+            .WithDescription("Its link stops working. An invitation that is no longer open gets 404.")
             .Produces(204)
             .ProducesProblem(404);
     }
@@ -58,6 +76,10 @@ internal static class PeopleApi
     {
         one.MapPut("/role", GrantAsync)
             .WithSummary("Set a person's role and sections")
+            .WithDescription(
+                "It replaces both, so without `sections` the person reaches all. The last administrator cannot get "
+                    + "another role: the response is 409."
+            )
             .Produces<PersonSummary>()
             .ProducesProblem(409);
         one.MapPost("/disable", async (string id, PeopleAdministration people) =>
@@ -65,20 +87,33 @@ internal static class PeopleApi
             )
             .AllowDiskReserve()
             .WithSummary("Disable a person and end their sign-ins")
+            .WithDescription(
+                "Their open one-time links end too, and their work stays. The last administrator cannot be disabled: "
+                    + "the response is 409."
+            )
             .Produces<PersonSummary>();
         one.MapPost("/enable", async (string id, PeopleAdministration people) =>
                 Summarize(await people.SetDisabledAsync(id, false))
             )
             .WithSummary("Enable a person")
+            .WithDescription(
+                "They can sign in again with their earlier role. The sessions and links that disabling ended do not "
+                    + "come back."
+            )
             .Produces<PersonSummary>();
         one.MapGet("/data", async (string id, StaffData data) => (await data.ExportAsync(id)).ToResult())
             .WithSummary("Export a person's data")
+            .WithDescription(
+                "The records are grouped by collection, and the audit log records the export. The response is 503 if a "
+                    + "service with a part of the data is down."
+            )
             .Produces<Dictionary<string, List<object>>>()
             .ProducesProblem(503);
         one.MapDelete("", async (string id, StaffData data) =>
                 (await data.EraseAsync(id))?.ToResult() ?? Results.NoContent()
             )
             .WithSummary("Erase a disabled person")
+            .WithDescription("This cannot be undone. A person who is not disabled gets 409.")
             .Produces(204)
             .ProducesProblem(409);
         one.MapPost("/sign-out", async (string id, PeopleAdministration people) =>
@@ -86,6 +121,7 @@ internal static class PeopleApi
             )
             .AllowDiskReserve()
             .WithSummary("End all sign-ins of a person")
+            .WithDescription("The person can sign in again at once. To prevent that, disable them.")
             .Produces<PersonSummary>();
     }
 
