@@ -90,7 +90,8 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         var (api, operators) = (routes.GetApi(SectionReach.None), routes.GetOperatorApi());
         api.MapGet("/me", RequestActor.Describe)
             .RequireScope(ScopePolicy.AnyScope)
-            .WithSummary("Read the name and the rights of the key");
+            .WithSummary("Read the name and the rights of the key")
+            .WithDescription("Any valid key may call it. Use it to check a key before you rely on it.");
         routes.GetApi(SectionReach.Article).MapKillReport();
         api.MapPictureKill();
         api.MapMediaDeletion();

@@ -11,13 +11,24 @@ internal static class WebhooksApi
 {
     public static void MapWebhooks(this RouteGroupBuilder api)
     {
-        api.MapGet("/webhooks", ListAsync).Paged(new HostPaging()).WithSummary("List the webhooks");
+        api.MapGet("/webhooks", ListAsync)
+            .Paged(new HostPaging())
+            .WithSummary("List the webhooks")
+            .WithDescription("The oldest comes first, and paused ones are included. Secrets are never shown here.");
         api.MapPost("/webhooks", AddAsync)
             .ReturnsSecret()
             .Accepts<WebhookSettings>("application/json")
             .WithSummary("Add a webhook; only this response shows its secret")
+            .WithDescription(
+                "Without `types` it gets all `article` messages from now on. Verify their signatures with the secret, "
+                    + "as Standard Webhooks specifies. A repetition with the same `Idempotency-Key` gets 409 instead "
+                    + "of the secret."
+            )
             .ProducesProblem(400);
-        api.MapDelete("/webhooks/{id}", RemoveAsync).WithSummary("Remove a webhook").ProducesProblem(404);
+        api.MapDelete("/webhooks/{id}", RemoveAsync)
+            .WithSummary("Remove a webhook")
+            .WithDescription("It gets no further messages, and its log can no longer be read.")
+            .ProducesProblem(404);
         api.MapGet("/webhooks/{id}/messages", ListMessagesAsync)
             .Paged(
                 new StorePaging(WebhookService.MaxMessages, WebhookService.MaxMessages)
@@ -27,10 +38,17 @@ internal static class WebhooksApi
                 }
             )
             .WithSummary("List the deliveries of a webhook with every attempt, the newest first")
+            .WithDescription(
+                "Messages are kept for seven days. One that was skipped for a later version has `isSuperseded`."
+            )
             .ProducesProblem(404);
         api.MapPost("/webhooks/{id}/replay", ReplayAsync)
             .Accepts<ReplayRequest>("application/json")
             .WithSummary("Redeliver messages with the same ids")
+            .WithDescription(
+                "By default it resends those of the last three days that were not accepted, and never a version older "
+                    + "than one already sent. It also resumes a webhook that status 410 has paused."
+            )
             .ProducesProblem(400)
             .ProducesProblem(404);
     }

@@ -13,16 +13,27 @@ internal static class FailedApi
                 TypedResults.Ok(await failed.ListAsync(cancellation))
             )
             .Paged(new HostPaging())
-            .WithSummary("List failed messages, grouped by cause");
+            .WithSummary("List failed messages, grouped by cause")
+            .WithDescription(
+                "These are the events that a service has given up on. Those that failed in an outage are retried "
+                    + "automatically after a few minutes. The others wait until you retry or drop them."
+            );
         api.MapGet("/failed/{id}", async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.FindAsync(id, cancellation))
             )
             .WithSummary("Show a failed message with its event and stack trace")
+            .WithDescription(
+                "It takes the id of one message, not that of a group. A message that was retried or dropped gets 404."
+            )
             .ProducesProblem(404);
         api.MapPost("/failed/retry", async (FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.RetryAsync(null, cancellation))
             )
             .WithSummary("Retry all failed messages")
+            .WithDescription(
+                "The messages leave the list, and return if they fail again. Those that are none of the site's events "
+                    + "stay; if there are only such, the response is 409."
+            )
             .ProducesProblem(409);
         api.MapPost(
                 "/failed/{id}/retry",
@@ -30,16 +41,28 @@ internal static class FailedApi
                     ToResult(await failed.RetryAsync(id, cancellation))
             )
             .WithSummary("Retry a failed message or a whole group")
+            .WithDescription(
+                "The messages leave the list, and return if they fail again. A message that is none of the site's "
+                    + "events gets 409, and can only be dropped."
+            )
             .ProducesProblem(404)
             .ProducesProblem(409);
         api.MapDelete("/failed", async (FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.DropAsync(null, cancellation))
             )
-            .WithSummary("Drop all failed messages; articles that were never stored are lost");
+            .WithSummary("Drop all failed messages; articles that were never stored are lost")
+            .WithDescription(
+                "This cannot be undone. The sender of a lost article must send it again. The response has the number "
+                    + "of dropped messages."
+            );
         api.MapDelete("/failed/{id}", async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.DropAsync(id, cancellation))
             )
             .WithSummary("Drop a failed message or a whole group")
+            .WithDescription(
+                "This cannot be undone. An article that was never stored is lost with its message, so its sender must "
+                    + "send it again."
+            )
             .ProducesProblem(404);
     }
 

@@ -17,16 +17,29 @@ internal static class KeysApi
                 TypedResults.Ok(await keys.ListAsync(cancellation))
             )
             .Paged(new HostPaging())
-            .WithSummary("List the API keys: when each was created and last used, without the keys themselves");
+            .WithSummary("List the API keys: when each was created and last used, without the keys themselves")
+            .WithDescription(
+                "The key from the configuration comes first, with the id `settings`. The others follow, the oldest "
+                    + "first."
+            );
         api.MapPost("/keys", PostAsync)
             .RunsAtMostOnce()
             .ReturnsSecret()
             .Accepts<KeySettings>(isOptional: true, "application/json")
             .WithSummary("Create an API key; only this response shows it")
+            .WithDescription(
+                "Without a body, the key gets all rights. An unknown field gets 400, and a site that has 100 keys "
+                    + "responds with 409. A repetition with the same `Idempotency-Key` gets 409 instead of the key, "
+                    + "even after an interrupted attempt."
+            )
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapDelete("/keys/{id}", DeleteAsync)
             .WithSummary("Remove an API key; it loses access at once, and its sessions end")
+            .WithDescription(
+                "The response is 409 for the key from the configuration. Without such a key, it is also 409 for the "
+                    + "last key with the scope `operate`."
+            )
             .ProducesProblem(404)
             .ProducesProblem(409);
     }

@@ -17,6 +17,12 @@ internal static class ErasureApi
             .WithSummary(
                 "Erase a killed article's text and history for good; repeat the request after status 202 or 503"
             )
+            .WithDescription(
+                "Status 200 means that every service has erased it. With 202 the store has, and `waitingFor` names the "
+                    + "services that will follow by themselves. An article that is not killed gets 409. After 503 the "
+                    + "erasure may be half done: send the request again, unless the response says that the site "
+                    + "repeats it."
+            )
             .ProducesProblem(404)
             .ProducesProblem(409);
 

@@ -14,6 +14,10 @@ internal static class KillReportApi
             .WithSummary(
                 "Show the removal status of a killed article in every store, search process, gateway, hub and CDN"
             )
+            .WithDescription(
+                "Poll it after a kill until `isComplete` is true. A social post with `needsPerson` stays until "
+                    + "somebody deletes it. An article that is not killed gets 404."
+            )
             .ProducesProblem(404);
 
     private static async Task<Results<Ok<KillReport>, ProblemHttpResult>> GetAsync(

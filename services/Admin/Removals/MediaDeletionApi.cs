@@ -14,6 +14,10 @@ internal static class MediaDeletionApi
             .Declare(SectionReach.Site, EndpointEffect.Public)
             .Audit("media.deleted")
             .WithSummary("Delete a file that no article, draft, front or page uses")
+            .WithDescription(
+                "The response is 409 while anything uses the file. Unlike a killed picture, a deleted one can be "
+                    + "uploaded again."
+            )
             .Produces(204)
             .ProducesProblem(404)
             .ProducesProblem(409)

@@ -20,10 +20,18 @@ internal static class PictureKillApi
             .Declare(SectionReach.Site, EndpointEffect.Private)
             .Audit("media.killed")
             .WithSummary("Kill a picture: delete it, remove it from every article, and block it permanently")
+            .WithDescription(
+                "This cannot be undone, and the picture is rejected if anybody sends it again. The response waits up "
+                    + "to two seconds for the gateways. `GET` on this URL reports the rest."
+            )
             .Produces<PictureKillReport>()
             .ProducesProblem(404);
         api.MapGet("/media/{id}/kill", GetPictureAsync)
             .WithSummary("Show the removal status of a killed picture in the store, every gateway and the CDN")
+            .WithDescription(
+                "Poll it until `isComplete` is true; each request asks again for overdue confirmations. The response "
+                    + "is 404 if no kill is on record, and 503 while an outage has interrupted the kill."
+            )
             .ProducesProblem(404);
     }
 

@@ -9,9 +9,24 @@ internal static class SamplesApi
 {
     public static void MapSamples(this RouteGroupBuilder api)
     {
-        api.MapGet("/samples", GetAsync).WithSummary("List the sample articles and files that a removal would take");
+        api.MapGet("/samples", GetAsync)
+            .WithSummary("List the sample articles and files that a removal would take")
+            .WithDescription(
+                "It changes nothing. Samples that somebody has edited are listed under `edited`, because a removal "
+                    + "keeps them by default."
+            );
         api.MapDelete("/samples", RemoveAsync)
             .WithSummary("Remove the samples for good; after status 202, repeat the request until it returns 200")
+            .WithDescription(
+                "It erases the sample articles first, and removes the sample files once every process has confirmed "
+                    + "that. With status 202, `waitingFor` names what is missing."
+            )
+            .WithMetadata(
+                new ApiParameter(
+                    "includeEdited",
+                    "With `true`, samples that somebody has edited are removed too. By default they stay."
+                )
+            )
             .ProducesProblem(409);
     }
 

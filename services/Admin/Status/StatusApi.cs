@@ -22,19 +22,35 @@ internal static class StatusApi
                 context.RequestAborted = CancellationToken.None;
                 return TypedResults.Ok(await reader.ReadAsync(CancellationToken.None));
             })
-            .WithSummary("Show the state of all services, queues and sources");
+            .WithSummary("Show the state of all services, queues and sources")
+            .WithDescription(
+                "It responds with 200 even while the database or a service is down, and leaves out what it could not "
+                    + "read."
+            );
         api.MapGet("/status/processes", async (ProcessRegistry processes, ProcessStateReader own) =>
                 TypedResults.Ok(await processes.ListAsync(own))
             )
             .Paged(new HostPaging(Key: "process"))
-            .WithSummary("List the processes of the site, with the progress of their rebuilds");
+            .WithSummary("List the processes of the site, with the progress of their rebuilds")
+            .WithDescription(
+                "The list is sorted by service. A process that stops reporting is shown as `silent`, and leaves the "
+                    + "list after five minutes."
+            );
         api.MapGet("/status/settings", (IConfiguration configuration) =>
                 TypedResults.Ok(SettingsDump.Read(configuration))
             )
-            .WithSummary("List the settings of this service without secrets");
+            .WithSummary("List the settings of this service without secrets")
+            .WithDescription(
+                "These are the configuration values of the responding process, by name. Keys, tokens and passwords "
+                    + "appear as `(hidden)`. `GET /api/site/settings` has the publication's settings."
+            );
         api.MapPost("/rebuild/{target}", RebuildAsync)
             .RequireSpareDisk()
             .WithSummary("Rebuild the search index or the pages from Storage")
+            .WithDescription(
+                "The rebuild runs in the background, and `GET /api/status/processes` shows its progress. The response "
+                    + "is 503 while the message broker is down."
+            )
             .ProducesProblem(404);
     }
 

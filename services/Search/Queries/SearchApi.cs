@@ -16,6 +16,35 @@ namespace Broadsheet.Search.Queries;
 /// </summary>
 internal static class SearchApi
 {
+    private static readonly object[] SearchParameters =
+    [
+        new ApiParameter(
+            "q",
+            "The words to find, at most 400 characters. Quoted words match as a phrase, and a minus before a word or "
+                + "phrase excludes it. Without words, all articles match."
+        ),
+        new ApiParameter("section", "A section's path, such as `news/local`; its subsections are included."),
+        new ApiParameter(
+            "from",
+            "The earliest first publication, inclusive: a UTC date (`2026-05-03`) or an RFC 3339 time."
+        ),
+        new ApiParameter("to", "The latest first publication, written like `from`. A date includes its whole day."),
+        new ApiParameter(
+            "sort",
+            "`relevance`, `newest` or `oldest`. The default is `relevance`, or `newest` without words."
+        ),
+        new ApiParameter(
+            "page",
+            $"The number of a page, 1 (the default) to {SearchRequest.LastPage}. `after` takes precedence.",
+            IsInteger: true
+        ),
+        new ApiParameter(
+            "correct",
+            "By default, a word that occurs in no article is replaced by the most similar one. `no` turns that off; "
+                + "the only other value is `yes`."
+        ),
+    ];
+
     /// <summary>Maps the routes.</summary>
     public static void Map(IEndpointRouteBuilder routes)
     {
@@ -29,18 +58,19 @@ internal static class SearchApi
                     Replaces = "page",
                 }
             )
-            .WithMetadata(
-                new ApiParameter("q", "The words to find."),
-                new ApiParameter("section", "A section's path, such as news/local."),
-                new ApiParameter("from", "The earliest date or time."),
-                new ApiParameter("to", "The latest date or time."),
-                new ApiParameter("sort", "relevance, newest or oldest."),
-                new ApiParameter("page", "The number of a page, from 1.", IsInteger: true),
-                new ApiParameter("correct", "yes or no.")
-            )
+            .WithMetadata(SearchParameters)
             .WithSummary("Search the published articles")
+            .WithDescription(
+                $"All pages of a search give {SearchRequest.MaxHits} hits at most. An invalid or repeated parameter "
+                    + "gets 400. By default each client may search five times a second."
+            )
             .ProducesProblem(400);
-        api.MapGet("/related/{id:length(16)}", FindRelatedAsync).WithSummary("List the ids of related articles");
+        api.MapGet("/related/{id:length(16)}", FindRelatedAsync)
+            .WithSummary("List the ids of related articles")
+            .WithDescription(
+                "It returns up to four articles in the same language, the most similar first. For an article that is "
+                    + "not in the index, the list is empty and the response has the header `Not-Indexed: true`."
+            );
     }
 
     private static async Task<Results<Ok<SearchResponse>, ProblemHttpResult>> FindAsync(

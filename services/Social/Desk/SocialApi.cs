@@ -17,11 +17,16 @@ internal static class SocialApi
                 desk.ListAsync(cancellation)
             )
             .Paged(new HostPaging())
-            .WithSummary("List the social accounts");
+            .WithSummary("List the social accounts")
+            .WithDescription("Tokens are never shown. `attention` lists the articles whose posts need a person.");
         api.MapPost("/social/accounts", (HttpRequest request, AccountDesk desk) => SaveAsync(null, request, desk))
             .Audit("social.saved")
             .Accepts<SocialAccountOrder>(Json)
             .WithSummary("Connect a social account, after checking its token")
+            .WithDescription(
+                "The site asks the network whose token it is, and responds with 422 if that fails. An account that is "
+                    + "connected already gets 409."
+            )
             .Produces<SocialAccountReport>()
             .ProducesProblem(400)
             .ProducesProblem(409)
@@ -33,6 +38,10 @@ internal static class SocialApi
             .Audit("social.saved")
             .Accepts<SocialAccountOrder>(Json)
             .WithSummary("Replace the settings of a social account, and optionally its token")
+            .WithDescription(
+                "Without `token` the stored one stays, and with only `token` the settings stay. A token that the "
+                    + "network rejects gets 422, and one of another account 400."
+            )
             .Produces<SocialAccountReport>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -42,6 +51,7 @@ internal static class SocialApi
             )
             .Audit("social.removed")
             .WithSummary("Disconnect a social account; its posts stay")
+            .WithDescription("Its token is deleted, so the site can no longer send or delete posts there.")
             .Produces<SocialAccountReport>()
             .ProducesProblem(404);
     }
@@ -53,6 +63,10 @@ internal static class SocialApi
             .MapGet("", ListAsync)
             .Paged(new HostPaging(Key: "account"))
             .WithSummary("List an article's social posts")
+            .WithDescription(
+                "Each entry is the post on one account, with its state and the `actions` that it allows now. The "
+                    + "article need not be published yet."
+            )
             .Produces<List<SocialPostReport>>();
         article
             .MapPost("/preview", PreviewAsync)
@@ -60,6 +74,10 @@ internal static class SocialApi
             .AllowDiskReserve()
             .Accepts<Article>(Json)
             .WithSummary("List the social posts that the article of a preview would get")
+            .WithDescription(
+                "Send the `article` from a response of `POST /api/preview`. Nothing is stored or posted. It shows the "
+                    + "editors' texts, so the key also needs the scope `read`."
+            )
             .Produces<List<SocialPostReport>>()
             .ProducesProblem(400);
         article
@@ -67,6 +85,14 @@ internal static class SocialApi
             .AllowDiskReserve()
             .Accepts<SocialChoice[]>(Json)
             .WithSummary("Choose the accounts and texts of an article's posts, also before sending the article")
+            .WithDescription(
+                "Accounts that you leave out follow their mode. Choosing an account for an article that is already out "
+                    + "posts it at once. A text that is too long for its network gets 400, and a post that has been "
+                    + "sent 409."
+            )
+            .WithMetadata(
+                new ApiParameter("dryRun", "With `true`, the choices are only checked. By default they are stored.")
+            )
             .Produces(204)
             .ProducesProblem(400)
             .ProducesProblem(409);
@@ -76,6 +102,11 @@ internal static class SocialApi
             .AllowDiskReserve()
             .Accepts<SocialOrder>(Json)
             .WithSummary("Send, replace or delete a social post, or settle an unknown outcome")
+            .WithDescription(
+                "The action must be among the post's `actions`, or the response is 409. It runs in the background, and "
+                    + "the article's list of posts shows the outcome. If an attempt was interrupted, a repetition with "
+                    + "the same `Idempotency-Key` gets 409."
+            )
             .Produces(202)
             .ProducesProblem(400)
             .ProducesProblem(409);
