@@ -12,7 +12,7 @@ public sealed record Article : ExtensibleRecord
     public required string Id { get; init; }
 
     /// <summary>
-    /// 1 for the first stored version, and one more for each further one. 0 before Storage has stored the article.
+    /// 1 for the first stored version, and one more for each further one. 0 before the article is stored.
     /// </summary>
     public int Version { get; init; }
 
@@ -79,7 +79,7 @@ public sealed record Article : ExtensibleRecord
     /// <summary>End of the embargo, if the source has set one. The article must not be shown earlier.</summary>
     public DateTimeOffset? Embargo { get; init; }
 
-    /// <summary>Time at which the right to publish it ends. Storage withdraws the article then.</summary>
+    /// <summary>Time at which the right to publish it ends. The site withdraws the article then.</summary>
     public DateTimeOffset? Expires { get; init; }
 
     /// <summary>

@@ -12,7 +12,7 @@ public sealed record ArticleState
     /// <summary>Time at which this version was stored.</summary>
     public required DateTimeOffset Stored { get; init; }
 
-    /// <summary>The key, person or source that made this version; absent for Storage itself.</summary>
+    /// <summary>The key, person or source that made this version; absent if the site itself made it.</summary>
     public string? By { get; init; }
 
     /// <summary>The reason for this version.</summary>

@@ -5,7 +5,7 @@ namespace Broadsheet.Contracts;
 /// <param name="Total">The number of matching articles.</param>
 /// <param name="Page">The number of this page, from 1 to 500.</param>
 /// <param name="Pages">The number of pages that can be requested.</param>
-/// <param name="PageSize">The number of articles on a full page, which is 20.</param>
+/// <param name="PageSize">The number of articles on a full page: the parameter <c>limit</c>, by default 20.</param>
 /// <param name="Hits">The matching articles on this page, in the order that <c>sort</c> asks for.</param>
 /// <param name="Sections">The number of matching articles per section, including subsections. Sorted by count, at most
 /// 200.</param>

@@ -11,7 +11,14 @@ public sealed partial class DescriptionTests(OneProcessSite site) : IClassFixtur
     private static readonly string[] FillerWords = ["a", "an", "the", "its", "of", "is", "it", "whether", "has"];
 
     // Fields whose type depends on another field.
-    private static readonly string[] Untyped = [];
+    private static readonly string[] Untyped =
+    [
+        // The values of the article's field that the change names: a text, a number, a list or an object.
+        "MemberChange.from",
+        "MemberChange.to",
+        // A text, a number or a boolean, as the setting's type says.
+        "ThemeSetting.default",
+    ];
 
     [Fact]
     public async Task The_API_description_is_that_of_the_present_endpoints_and_summaries()
