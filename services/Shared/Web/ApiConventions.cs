@@ -95,7 +95,8 @@ public static class ApiConventions
         var body = await ResponseBuffer.CaptureAsync(context, handler);
         if (context.RequestAborted.IsCancellationRequested)
             return;
-        if (context.Response.StatusCode is StatusCodes.Status200OK or StatusCodes.Status201Created && body is not [])
+        var isSuccess = context.Response.StatusCode is StatusCodes.Status200OK or StatusCodes.Status201Created;
+        if (isSuccess && context.Response.ContentType?.StartsWith("application/json", StringComparison.Ordinal) == true)
         {
             var json = JsonNode.Parse(body)!;
             tag?.SetETag(context.Response, json);
