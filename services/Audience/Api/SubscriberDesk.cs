@@ -8,6 +8,7 @@ using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Api;
@@ -56,8 +57,10 @@ internal sealed class SubscriberDesk(
     {
         var now = time.Now();
         // A mistyped field would end all newsletters instead of one.
-        if (request.Unknown is { Count: > 0 })
-            return new Problem("Give only the fields email, newsletter and time. Nothing was changed.");
+        if (request.Unknown?.Keys.FirstOrDefault() is { } unknown)
+            return new Problem(
+                $"{UnknownFields.Shorten(unknown)}: give only the fields email, newsletter and time. Nothing was changed."
+            );
         if (isSubscribed && request.Time > now + ClockTolerance)
             return new Problem("time: this is in the future. Give the time at which the reader chose.");
         if (isSubscribed && request.Newsletter is null)

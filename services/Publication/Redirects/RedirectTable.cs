@@ -59,8 +59,9 @@ internal sealed class RedirectTable(
         CancellationToken cancellation
     )
     {
-        if ((string.IsNullOrEmpty(after) ? "" : ToKey(after)) is not { } position)
-            return new Problem("after: give the value of next from the page before.");
+        var position = string.IsNullOrEmpty(after) ? "" : ToKey(after);
+        if (position is null || (position is not ("" or ['/', ..]) && !RedirectPattern.IsPattern(position)))
+            return Paging.BadCursor;
         text = text?.Trim() ?? "";
         var (found, start, size) = (new List<ListedRedirect>(), time.GetTimestamp(), text is "" ? limit + 1 : ScanSize);
         string[] forms = [text, FormerUrl.ToKey(text) is { Length: > 1 } key ? key : text];

@@ -28,7 +28,10 @@ public sealed record Problem(string Detail, int Status = 400)
     /// <summary>Further fields of the response, for programs (RFC 9457, section 3.2).</summary>
     public IReadOnlyDictionary<string, object?>? Extensions { get; init; }
 
-    /// <summary>The stable name of a problem that a form can meet. Its text has the key <c>problem.CODE</c>.</summary>
+    /// <summary>
+    /// The stable name of the problem. Set it with <see cref="WithCode"/> if a form can meet it, and give it a text
+    /// under the key <c>problem.CODE</c>.
+    /// </summary>
     public string? Code { get; init; }
 
     /// <summary>The values for the placeholders of that text.</summary>

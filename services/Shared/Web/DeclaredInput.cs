@@ -52,8 +52,10 @@ internal sealed class DeclaredInput
                 $"{UnknownFields.Shorten(filter)}: this list has no such filter, and would return everybody. "
                     + (lookup?.Advice ?? "/api/openapi.json lists its filters.")
             )
-                .WithCode("unknownFilter")
-                .At(UnknownFields.Shorten(filter));
+            {
+                Code = "unknownFilter",
+                Field = UnknownFields.Shorten(filter),
+            };
 
         if (!takesIfMatch && request.Headers.IfMatch.Count > 0)
             ignored.Add(ApiParameter.IfMatch.Name);

@@ -16,8 +16,10 @@ public abstract record Paging
     /// <summary>The rejection of a value of <c>after</c> that no page has given.</summary>
     public static Problem BadCursor { get; } =
         new Problem("after: give the value of next from the page before, or follow its Link header.")
-            .WithCode("badCursor")
-            .At("after");
+        {
+            Code = "badCursor",
+            Field = "after",
+        };
 
     /// <summary>Checks the parameters, and gives the handler its <see cref="PageQuery"/>.</summary>
     internal abstract Problem? Begin(HttpContext context);

@@ -33,7 +33,11 @@ public sealed record PersonLookup(string Advice)
     /// <summary>Whether a parameter selects by e-mail address, which on any list means one person.</summary>
     internal static bool IsByEmail(string name, string value) =>
         Simplify(name).Contains("email", StringComparison.Ordinal)
-        || (value.Split('@') is [[_, ..], var host] && host.Contains('.', StringComparison.Ordinal));
+        || (
+            value.Split('@') is [[_, ..], var host]
+            && host.Split('.') is [_, .., [var first, ..]]
+            && char.IsLetter(first)
+        );
 
     /// <summary>Whether a parameter such as <c>member_id</c> or <c>filter[name]</c> selects a person.</summary>
     internal static bool IsByPerson(string name)

@@ -72,8 +72,10 @@ public static class UnknownFields
             $"{all}: this would be ignored, and the request asks for strict handling. Nothing was changed. "
                 + "/api/openapi.json lists the input that the endpoint takes."
         )
-            .WithCode("ignoredInput", ("names", all))
-            .At(Shorten(names[0]));
+        {
+            Code = "ignoredInput",
+            Field = Shorten(names[0]),
+        };
     }
 
     /// <summary>The top-level fields that were noted.</summary>
@@ -86,7 +88,8 @@ public static class UnknownFields
             ? new NamingResult(inner, names)
             : result;
 
-    internal static string Shorten(string name) => string.Concat(name.EnumerateRunes().Take(MaxLength));
+    /// <summary>Cuts a name that a client has sent to a length that fits into a message.</summary>
+    public static string Shorten(string name) => string.Concat(name.EnumerateRunes().Take(MaxLength));
 
     private static NotedInput GetNoted(HttpContext context)
     {

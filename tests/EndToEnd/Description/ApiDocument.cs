@@ -31,19 +31,31 @@ internal static class ApiDocument
     public static string StoredPath =>
         Path.Combine(TestEnvironment.Root, "services", "Ingestion", "Api", "openapi.json");
 
-    /// <summary>The endpoints of some processes that the document describes.</summary>
-    public static List<ApiEndpoint> ListEndpoints(params IEnumerable<IServiceProvider> processes) =>
+    /// <summary>The endpoints of a process that the document describes.</summary>
+    public static List<ApiEndpoint> ListEndpoints(IServiceProvider process) =>
         [
-            .. processes
-                .SelectMany(process => process.GetRequiredService<EndpointDataSource>().Endpoints)
-                .OfType<RouteEndpoint>()
+            .. process
+                .GetRequiredService<EndpointDataSource>()
+                .Endpoints.OfType<RouteEndpoint>()
                 .Where(ApiEndpoint.IsDescribed)
                 .Select(endpoint => new ApiEndpoint(endpoint))
                 .OrderBy(endpoint => endpoint.Path, StringComparer.Ordinal)
                 .ThenBy(endpoint => endpoint.Method, StringComparer.Ordinal),
         ];
 
+    /// <summary>The text of the whole document, from the endpoints of all modules.</summary>
     public static async Task<string> CreateAsync(IReadOnlyList<ApiEndpoint> endpoints)
+    {
+        var document = await DescribeAsync(endpoints);
+        DerivedSchemas.Add(document);
+        document.Remove(OperationWriter.PathParameters);
+        foreach (var tag in document["tags"]!.AsArray())
+            tag!.AsObject().Remove(OperationWriter.TagPaths);
+        return document.ToJsonString(Layout) + "\n";
+    }
+
+    /// <summary>The frame with the operations of any endpoints, and the schemas of their types.</summary>
+    public static async Task<JsonObject> DescribeAsync(IReadOnlyList<ApiEndpoint> endpoints)
     {
         var types = new Dictionary<string, Type>();
         var generated = await DescribeTypesAsync(endpoints, types);
@@ -63,11 +75,7 @@ internal static class ApiDocument
             var item = paths[endpoint.Path] ??= new JsonObject();
             item[method] = operations.Write(endpoint, generated["paths"]![endpoint.Path]![method]!);
         }
-        DerivedSchemas.Add(document);
-        document.Remove(OperationWriter.PathParameters);
-        foreach (var tag in document["tags"]!.AsArray())
-            tag!.AsObject().Remove(OperationWriter.TagPaths);
-        return document.ToJsonString(Layout) + "\n";
+        return document;
     }
 
     private static async Task<JsonNode> DescribeTypesAsync(

@@ -17,7 +17,7 @@ namespace Broadsheet.Tests.EndToEnd.Guarantees;
 public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     // Search, the API's description and the 404 are open to all. The gateway does not forward /api/inner.
-    private static readonly string[] WithoutKey = ["/api/search", "/api/{documentName}", "/api/{path}", "/api/inner/"];
+    private static readonly string[] WithoutKey = ["/api/search", "/api/openapi.json", "/api/{path}", "/api/inner/"];
 
     // Changes that a key whose work is all reviewed may make: they publish nothing by themselves.
     private static readonly string[] Private =

@@ -6,6 +6,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.People;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Tests.EndToEnd.Description;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Extensions.DependencyInjection;
@@ -94,14 +95,24 @@ public sealed class ModuleContractTests
         Assert.Equal("چاپ for Ann", written["by"]);
         Assert.Contains("Ignored-Fields: colour", written.Headers);
         Assert.Equal(404, (await SendAsync(site, "GET /api/notes/no/such")).Status);
-        var description = await SendAsync(site, "GET /api/openapi.json");
+        var description = await GenerateDescriptionAsync(site);
         Assert.Equal("write", description["paths./api/notes/{id}.put.security.0.key.0"]);
-        Assert.Equal("getMembersById", description["paths./api/members/{id}.get.operationId"]);
+        Assert.Equal("putNotesById", description["paths./api/notes/{id}.put.operationId"]);
         Assert.NotNull(description["components.schemas.NoteSettings"]);
         if (site is OneProcessSite)
             await site.ExpectAsync("the act in the log", async () =>
                 (await SendAsync(site, "GET /api/audit")).Text.Contains("notes.written")
             );
+    }
+
+    // As docs/update would, once the module is a part of the product.
+    private static async Task<TestStory.Reply> GenerateDescriptionAsync(TestSite site)
+    {
+        var program = site is HostedDistributedSite distributed
+            ? distributed.GetProgram("notes")
+            : (HostedProgram)((OneProcessSite)site).Server;
+        var endpoints = ApiDocument.ListEndpoints(program.Services);
+        return new(200, (await ApiDocument.DescribeAsync(endpoints)).ToJsonString(), "");
     }
 
     private static async Task AssertSettingsAsync(TestSite site)

@@ -40,6 +40,14 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
         return reply;
     }
 
+    /// <summary>Sends the write with another line or further headers, and lets the site settle.</summary>
+    public async Task<TestStory.Reply> SendChangedAsync(Func<string, string> change, params string[] added)
+    {
+        var reply = await SendAsync(change(request), [.. headers, .. added]);
+        await site.SettleAsync();
+        return reply;
+    }
+
     /// <summary>The first of the script's effects that is not there; null if all are.</summary>
     public async Task<string?> FindMissingEffectAsync()
     {

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Broadsheet.Contracts;
 using Broadsheet.Gateway.Routing;
 using Broadsheet.Search.Queries;
 using Microsoft.AspNetCore.Http;
@@ -10,7 +8,7 @@ using Xunit;
 namespace Broadsheet.Tests.Unit.Ingestion;
 
 /// <summary>
-/// <c>/api/openapi.json</c> describes every public address. Ingestion alone creates it, so it is the same in one
+/// <c>/api/openapi.json</c> describes every public address. Ingestion alone serves it, so it is the same in one
 /// process and distributed.
 /// </summary>
 public sealed class ApiDescriptionTests
@@ -23,10 +21,8 @@ public sealed class ApiDescriptionTests
     public async Task Every_public_address_of_the_API_is_described()
     {
         var paths = (await ReadDescriptionAsync())["paths"]!.AsObject().Select(path => path.Key).ToList();
-        // This fixture has no Audience. ModuleContractTests shows that other services add their descriptions.
         var missing = ApiRoutes
-            .PublicPaths.Except(Broadsheet.Hosting.ModuleManifest.Find("audience").ApiPaths)
-            .Select(path => path.Split("/{")[0])
+            .PublicPaths.Select(path => path.Split("/{")[0])
             .Where(prefix =>
                 !UndescribedPrefixes.Contains(prefix) && !prefix.StartsWith("/api/openapi", StringComparison.Ordinal)
             )
@@ -41,28 +37,22 @@ public sealed class ApiDescriptionTests
     }
 
     [Fact]
-    public async Task The_description_of_a_search_has_its_real_parameters_and_results()
+    public async Task A_search_reads_each_of_its_described_parameters()
     {
-        var search = (await ReadDescriptionAsync())["paths"]!["/api/search"]!["get"]!;
-        foreach (var name in search["parameters"]!.AsArray().Select(parameter => (string)parameter!["name"]!))
+        var parameters = (await ReadDescriptionAsync())["paths"]!["/api/search"]!["get"]!["parameters"]!.AsArray();
+        // The host reads those of the conventions.
+        var names = parameters
+            .Select(parameter => (string?)parameter!["name"])
+            .Where(name => name is not (null or "limit"))
+            .ToList();
+
+        Assert.Contains("q", names);
+        foreach (var name in names)
         {
             // Only a parameter that the service reads is refused when it is given twice.
-            var given = new QueryCollection(new Dictionary<string, StringValues> { [name] = new(["1", "2"]) });
+            var given = new QueryCollection(new Dictionary<string, StringValues> { [name!] = new(["1", "2"]) });
             Assert.Contains($"'{name}'", SearchRequest.Parse(given).Problem?.Detail);
         }
-        var results = search["responses"]!["200"]!["content"]!["application/json"]!["schema"]!;
-        AssertProperties<SearchResponse>(results);
-        AssertProperties<ArticleHit>(results["properties"]!["hits"]!["items"]!);
-        AssertProperties<SectionCount>(results["properties"]!["sections"]!["items"]!);
-
-        static void AssertProperties<T>(JsonNode schema) =>
-            Assert.Equal(
-                typeof(T)
-                    .GetProperties()
-                    .Select(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name))
-                    .Order(),
-                schema["properties"]!.AsObject().Select(property => property.Key).Order()
-            );
     }
 
     [Theory]

@@ -32,7 +32,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Site"] = ("Contracts Hosting Localization", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
         ["services/Shared/Web"] = ("Contracts", ""),
-        ["services/Shared/Api"] = ("Contracts Formats Hosting Site Text Web", "Microsoft.AspNetCore.OpenApi"),
+        ["services/Shared/Api"] = ("Contracts Formats Hosting Site Stores Text Web", ""),
         ["services/Shared/Clients"] = ("Contracts Hosting Site Themes", "Yarp.ReverseProxy"),
         ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
         ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit"),
@@ -47,16 +47,16 @@ public sealed class ProjectReferenceTests
         ["services/Ingestion"] = (
             "Admin Api Clients Content Contracts Fetching Formats Hosting Imaging Publication "
                 + "Site Social Stores Text Tool Web Webhooks",
-            "Microsoft.AspNetCore.OpenApi"
+            ""
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores Text", ""),
-        ["services/Search"] = ("Contracts Hosting Site", "Lucene.Net Lucene.Net.Analysis.Common"),
+        ["services/Search"] = ("Contracts Hosting Site Web", "Lucene.Net Lucene.Net.Analysis.Common"),
         ["services/Rendering"] = (
             "Clients Contracts Hosting Imaging Site Stores Text Themes Web",
             "AngleSharp Fluid.Core Markdig System.IO.Hashing"
         ),
         ["services/Newsroom"] = (
-            "Clients Contracts Hosting Mail Site Stores Text Themes Web",
+            "Api Clients Contracts Hosting Mail Site Stores Text Themes Web",
             "DnsClient Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["services/Audience"] = (

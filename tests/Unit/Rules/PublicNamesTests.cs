@@ -83,7 +83,8 @@ public sealed class PublicNamesTests : IDisposable
         from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["*"]
         // Newsroom's pages are called only by its own forms and scripts, which are released with them.
         where endpoint.RoutePattern.RawText?.StartsWith("/newsroom", StringComparison.Ordinal) != true
-        select $"route {endpoint.RoutePattern.RawText} {method}";
+        // Routing takes a path with and without a last slash alike.
+        select $"route /{endpoint.RoutePattern.RawText!.Trim('/')} {method}";
 
     private static IEnumerable<string> ListQueues() =>
         from type in ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())

@@ -29,25 +29,36 @@ internal sealed class IdempotentRequests(IdempotencyStore store, TimeProvider ti
             + "Use a new key for each new request.",
         StatusCodes.Status422UnprocessableEntity
     )
-        .WithCode("idempotency.reused")
-        .At(Idempotency.Header);
+    {
+        Code = "idempotency.reused",
+        Field = Idempotency.Header,
+    };
 
     private static readonly Problem Running = new Problem(
         "The first request with this key is still running. Repeat this one in a few seconds.",
         StatusCodes.Status409Conflict
-    ).WithCode("idempotency.running");
+    )
+    {
+        Code = "idempotency.running",
+    };
 
     private static readonly Problem Interrupted = new Problem(
         "The first request with this key was interrupted, and may have taken effect. Check that, and use a new key "
             + "to send it again.",
         StatusCodes.Status409Conflict
-    ).WithCode("idempotency.interrupted");
+    )
+    {
+        Code = "idempotency.interrupted",
+    };
 
     private static readonly Problem NotStored = new Problem(
         "The first request with this key has succeeded, and was not repeated. Its response is not stored, because it "
             + "gave a secret or an erasure has followed it.",
         StatusCodes.Status409Conflict
-    ).WithCode("idempotency.done");
+    )
+    {
+        Code = "idempotency.done",
+    };
 
     public async Task RunAsync(HttpContext context, IdempotentCaller caller, RequestDelegate handler)
     {

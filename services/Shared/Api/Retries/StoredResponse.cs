@@ -20,7 +20,7 @@ internal sealed record StoredResponse(
     public static readonly DocumentSchema<StoredResponse> Schema = new("storedResponses", [ByCreated])
     {
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
-        RetentionReason = "Nothing stays. Each erasure removes all of them, because nothing tells whose data one has.",
+        RetentionReason = "Nothing stays: each erasure removes all responses that the API keeps for retries.",
         IsBackedUp = false,
     };
 }

@@ -1,0 +1,125 @@
+using System.Text;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
+
+namespace Broadsheet.Tests.EndToEnd.Conventions;
+
+public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OneProcessSite>
+{
+    private const string Strict = "Prefer: handling=strict";
+
+    [Theory]
+    [InlineData("/api/members?email=ann@example.org", "POST /api/members/search")]
+    [InlineData("/api/members?filter=email:'ann'", "POST /api/members/search")]
+    [InlineData("/api/members?Member_Id=7", "POST /api/members/search")]
+    [InlineData("/api/members?who=ann@example.org", "POST /api/members/search")]
+    [InlineData("/api/members/export?email=ann@example.org", "POST /api/members/search")]
+    [InlineData("/api/subscribers?q=ann", "POST /api/subscribers/search")]
+    [InlineData("/api/subscribers?filter[email_address]=ann", "POST /api/subscribers/search")]
+    [InlineData("/api/comments?user=ann", "as author")]
+    [InlineData("/api/audit?person=ann", "as actor")]
+    public async Task A_filter_for_one_person_that_the_list_lacks_is_rejected_with_a_pointer(string url, string pointer)
+    {
+        var reply = await SendAsync(site, "GET " + url);
+
+        Assert.Equal((400, "unknownFilter"), (reply.Status, reply["code"]));
+        Assert.Contains(pointer, reply["detail"]);
+    }
+
+    [Theory]
+    [InlineData("/api/members?utm_medium=email&_=17&fields=id&request_id=7", "utm_medium, _, fields, request_id")]
+    [InlineData("/api/members?client=sync@2", "client")]
+    [InlineData("/api/members?client=sync@2.1.0", "client")]
+    [InlineData("/api/articles?status=killed&q=ferry&name=x", "status, q, name")]
+    [InlineData("/api/me?email=ann@example.org", "email")]
+    [InlineData("/api/keys?limit=all", "limit")]
+    [InlineData("/api/members?limit=0", "limit")]
+    [InlineData("/api/comments?q=ann@example.org&author=7", null)]
+    [InlineData("/api/articles?text=ann@example.org&LIMIT=1", null)]
+    [InlineData("/api/members?limit=100000", null)]
+    public async Task Other_parameters_are_accepted_and_the_unused_ones_named(string url, string? ignored)
+    {
+        var reply = await SendAsync(site, "GET " + url);
+
+        Assert.Equal(200, reply.Status);
+        var header = reply.Headers.Split('\n').SingleOrDefault(line => line.StartsWith("Ignored-Fields: "));
+        Assert.Equal(ignored, header?["Ignored-Fields: ".Length..].Trim());
+        Assert.Equal(ignored is null ? 200 : 400, (await SendAsync(site, "GET " + url, null, Strict)).Status);
+    }
+
+    [Theory]
+    [InlineData("Prefer: respond-async, HANDLING = \"strict\"; x=1", 400)]
+    [InlineData("Prefer: handling=lenient", 200)]
+    [InlineData("Prefer: x-handling=strict", 200)]
+    public async Task The_preference_is_read_in_each_of_its_spellings(string header, int status) =>
+        Assert.Equal(status, (await SendAsync(site, "GET /api/me?colour=red", null, header)).Status);
+
+    [Fact]
+    public async Task A_body_and_a_condition_that_an_endpoint_does_not_take_are_named()
+    {
+        var reply = await SendAsync(site, "POST /api/failed/retry", new { ids = "7".Split() }, "If-Match: \"3\"");
+
+        Assert.Equal(200, reply.Status);
+        Assert.Contains("Ignored-Fields: If-Match, ids", reply.Headers);
+        Assert.Equal(200, (await SendAsync(site, "POST /api/failed/retry", new { }, Strict)).Status);
+    }
+
+    [Theory]
+    [InlineData("canonicalUrl", "nowhere")]
+    [InlineData("slug", "!!!")]
+    public async Task A_strict_article_is_rejected_for_a_value_that_would_be_ignored(string field, string value)
+    {
+        var story = new TestStory(site);
+        var fields = new Dictionary<string, string> { [field] = value };
+
+        var rejected = await story.PostAsync(fields, Strict);
+        Assert.Equal((400, field), (rejected.Status, rejected["field"]));
+        Assert.Null((await SendAsync(site, "GET /api/articles?text=" + story.Marker))["articles.0"]);
+
+        var accepted = await story.PostAsync(fields);
+        Assert.Equal(202, accepted.Status);
+        Assert.Contains("Ignored-Fields: " + field, accepted.Headers);
+    }
+
+    [Fact]
+    public async Task A_strict_batch_rejects_only_the_lines_with_an_unknown_field()
+    {
+        var good = new TestStory(site);
+        var bad = new TestStory(site);
+        var lines =
+            $"{good.Create().ToJsonString()}\n{bad.Create(new { source = new { name = "A", nmae = "B" } }).ToJsonString()}\n";
+
+        var reply = await good.SendAsync("POST /api/articles", lines, Strict, "application/x-ndjson");
+
+        var answers = reply.Text.Split('\n');
+        Assert.Contains("\"status\":202", answers[0]);
+        Assert.Contains("\"status\":400", answers[1]);
+        Assert.Contains("source.nmae", answers[1]);
+        Assert.Null((await SendAsync(site, "GET /api/articles?text=" + bad.Marker))["articles.0"]);
+    }
+
+    [Fact]
+    public async Task A_strict_import_of_redirects_is_rejected_for_an_unknown_column()
+    {
+        var file = Encoding.UTF8.GetBytes("from,to,colour\n/strict-old,/news,7\n");
+
+        var reply = await SendAsync(site, "POST /api/site/redirects/csv", file, Strict);
+
+        Assert.Equal((400, "colour"), (reply.Status, reply["field"]));
+        Assert.Null((await SendAsync(site, "GET /api/site/redirects?q=strict-old"))["redirects.0"]);
+    }
+
+    [Theory]
+    [InlineData("GET /api/articles?order=random", 400, "badRequest", "order")]
+    [InlineData("GET /api/members?status=rich", 400, "badRequest", "status")]
+    [InlineData("GET /api/articles?limit=0", 400, "range", "limit")]
+    [InlineData("GET /api/drafts/none", 404, "notFound", null)]
+    [InlineData("PUT /api/keys", 405, "methodNotAllowed", null)]
+    public async Task An_error_has_a_code_and_names_its_field(string line, int status, string code, string? field)
+    {
+        var reply = await SendAsync(site, line);
+
+        Assert.Equal((status, code, field), (reply.Status, reply["code"], reply["field"]));
+    }
+}
