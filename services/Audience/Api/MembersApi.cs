@@ -107,8 +107,10 @@ internal static class MembersApi
             .ProducesProblem(502);
         api.MapPut("/members/{id}/grants/{tier}", (string id, string tier, HttpRequest request, MemberDesk desk) =>
                 HandleAsync(request, async (GrantTerms body) =>
-                    body.Unknown is { Count: > 0 }
-                        ? new Problem("A grant has only the field end. Nothing was changed.")
+                    body.Unknown?.Keys.FirstOrDefault() is { } unknown
+                        ? new Problem(
+                            $"{UnknownFields.Shorten(unknown)}: a grant has only the field end. Nothing was changed."
+                        )
                         : await desk.GrantAsync(id, new(tier, body.End, GrantOrigin.Api))
                 )
             )

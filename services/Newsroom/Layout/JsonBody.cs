@@ -43,7 +43,9 @@ internal static class JsonBody
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            return new Problem(text["error.json", (exception as JsonException)?.Path ?? "$"]).ToResult();
+            var path = (exception as JsonException)?.Path ?? "$";
+            var field = path is ['$', '.', .. var name] ? name : null;
+            return new Problem(text["error.json", path]) { Field = field }.ToResult();
         }
         if (body is null)
             return new Problem(text["error.json", "$"]).ToResult();

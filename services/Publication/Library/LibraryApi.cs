@@ -81,9 +81,10 @@ internal static class LibraryApi
         api.MapGet(FilePath + "/uses", ListUsesAsync)
             .WithSummary("List the articles, fronts and pages that use a file")
             .WithDescription(
-                $"It has up to {MediumUse.MostListed} articles, the newest first. `hasMore` tells of further ones, "
-                    + "including those beyond the key's sections."
+                $"The newest articles come first. Without `limit`, it has only {MediumUse.MostListed} of them, and "
+                    + "`hasMore` tells of further ones. With it, the pages reach all within the key's sections."
             )
+            .Paged(new HostPaging("articles", Key: "articleId"))
             .Produces<MediaUseReport>()
             .ProducesProblem(404)
             .ProducesProblem(503);
@@ -163,7 +164,12 @@ internal static class LibraryApi
         if ((await FindAsync(id, request, library)).Problem is { } missing)
             return missing.ToHttpResult();
         var sections = RequestActor.GetSections(request);
-        var uses = await library.ListUsesAsync(id, sections, request.HttpContext.RequestAborted);
+        var uses = await library.ListUsesAsync(
+            id,
+            sections,
+            request.HttpContext.RequestAborted,
+            HostPaging.IsRequested(request)
+        );
         return uses.Ok ? Results.Ok(uses.Value) : uses.Problem.ToHttpResult();
     }
 

@@ -108,14 +108,19 @@ internal sealed class MediaLibrary(
         );
     }
 
-    public async Task<Result<MediaUseReport>> ListUsesAsync(string id, string? sections, CancellationToken cancellation)
+    public async Task<Result<MediaUseReport>> ListUsesAsync(
+        string id,
+        string? sections,
+        CancellationToken cancellation,
+        bool isWhole = false
+    )
     {
-        var uses = await storage.ListMediumUsesAsync(id, cancellation);
+        var uses = await storage.ListMediumUsesAsync(id, cancellation, isWhole);
         if (!uses.Ok)
             return uses.Problem;
         var listed = uses
             .Value.Where(use => SectionLimit.Includes(sections, use.Section))
-            .Take(MediumUse.MostListed)
+            .Take(isWhole ? int.MaxValue : MediumUse.MostListed)
             .ToList();
         var places = await FindRecordsAsync(id, cancellation);
         return new MediaUseReport(listed, [.. places.Select(row => row.Id)], listed.Count < uses.Value.Length);

@@ -109,7 +109,10 @@ internal static class SearchApi
                 Stopwatch.GetElapsedTime(start).TotalSeconds,
                 new KeyValuePair<string, object?>("found", response.Total > 0 ? "some" : "none")
             );
-            return TypedResults.Ok(response);
+            // The last page may be cut short, which changes neither the size of a page nor their number.
+            var reachable = Math.Min(response.Total, SearchRequest.MaxHits);
+            var pages = Math.Min((reachable + page.Limit - 1) / page.Limit, SearchRequest.LastPage);
+            return TypedResults.Ok(response with { PageSize = page.Limit, Pages = pages });
         }
         catch (QueryTooLargeException exception)
         {

@@ -42,7 +42,7 @@ internal static partial class ProblemDetailsRegistration
         );
 
     // A problem with one field begins with its path and a colon: "pictures[0].alt: give at most…".
-    [GeneratedRegex(@"^([a-z][\w.\[\]]*|If-Match)(?=: )")]
+    [GeneratedRegex(@"^([a-z][\w.\[\]]{0,100}|If-Match)(?=: )", RegexOptions.None, matchTimeoutMilliseconds: 1_000)]
     private static partial Regex FieldPrefix();
 
     private static string? Advice(int? status) =>

@@ -23,11 +23,14 @@ public sealed record HostPaging(string? Field = null, string Key = "id") : Pagin
     private const int KeyBytes = 6;
     private const int KeyLength = 8;
 
+    /// <summary>Whether a request asks for a page, and not for the list as it comes.</summary>
+    public static bool IsRequested(HttpRequest request) =>
+        ReadLimit(request) is not null || ReadCursor(request) is not null;
+
     internal override Problem? Begin(HttpContext context) =>
         ReadCursor(context.Request) is { Length: not 2 * KeyLength } ? BadCursor : IgnoreUnreadableLimit(context);
 
-    internal override bool NeedsResponse(HttpContext context) =>
-        ReadLimit(context.Request) is not null || ReadCursor(context.Request) is not null;
+    internal override bool NeedsResponse(HttpContext context) => IsRequested(context.Request);
 
     internal override Result<byte[]> Finish(HttpContext context, JsonNode json, byte[] body)
     {

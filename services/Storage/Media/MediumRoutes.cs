@@ -46,11 +46,12 @@ internal static class MediumRoutes
         string id,
         IArticleStore articles,
         ILivePostStore posts,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        bool all = false
     )
     {
         var inPosts = (await posts.FindByMediumAsync(id, cancellation)).ToLookup(stored => stored.Post.ArticleId);
-        var users = await articles.FindByMediumAsync(id, cancellation, MediumUse.MostListed + 1);
+        var users = await articles.FindByMediumAsync(id, cancellation, all ? int.MaxValue : MediumUse.MostListed + 1);
         var blogs = await articles.FindAllAsync([.. inPosts.Select(blog => blog.Key)], cancellation);
         return
         [
@@ -58,6 +59,7 @@ internal static class MediumRoutes
                 .UnionBy(blogs, stored => stored.Id)
                 .Select(stored => stored.Article)
                 .OrderByDescending(article => article.FirstPublished)
+                .ThenBy(article => article.Id, StringComparer.Ordinal)
                 .Select(article => new MediumUse
                 {
                     ArticleId = article.Id,

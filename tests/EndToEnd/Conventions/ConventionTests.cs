@@ -92,12 +92,16 @@ public sealed partial class ConventionTests(OneProcessSite site) : IClassFixture
             new { address = "http://127.0.0.1:9/", types = "member.left".Split() }
         );
 
+        var ids = new Dictionary<string, string?>
+        {
+            ["/articles/"] = blog.Id,
+            ["/webhooks/"] = webhook["id"],
+            ["/media/"] = (await UploadRecordingAsync(site))["id"],
+        };
+
         foreach (var list in (await ListOperationsAsync()).Where(one => one.Sends("Link")))
         {
-            var id =
-                list.Path.Contains("/webhooks/") ? webhook["id"]
-                : list.Path.Contains("/articles/") ? blog.Id
-                : null;
+            var id = ids.FirstOrDefault(known => list.Path.Contains(known.Key)).Value;
             var body = list.Method == "POST" ? new { email = "a" } : null;
 
             var tagged = await SendAsync(site, list.CreateLine("utm_source=script&limit=1", id), body);

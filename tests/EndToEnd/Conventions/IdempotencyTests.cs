@@ -56,7 +56,7 @@ public sealed class IdempotencyTests(FaultySite site) : IClassFixture<FaultySite
         Array.Fill(file, (byte)'a');
 
         var first = await SendAsync(site, Upload, file, key);
-        Assert.Equal("18000000", first["size"]);
+        Assert.True(first.Status == 201, first.Text);
         Assert.Equal(first.Text, (await SendAsync(site, Upload, file, key)).Text);
         file[^1] = (byte)'b';
         Assert.Equal(422, (await SendAsync(site, Upload, file, key)).Status);

@@ -72,7 +72,7 @@ public sealed class LostResponseTests
                 await PostAsync(site, $"/api/drafts/{draft["id"]}/publish", new { newsletter = letter.Id });
         }
 
-        Assert.Equal(Rounds, await CountAsync(site, "/api/drafts?state=Published", "drafts"));
+        Assert.Equal(Rounds, await CountAsync(site, "/api/drafts?view=mine", "drafts"));
         Assert.Equal(0, await CountAsync(site, "/api/drafts", "drafts"));
         Assert.Equal(Rounds, await CountAsync(site, "/api/articles", "articles"));
         Assert.Equal(Rounds, await CountAsync(site, "/api/members", "members"));

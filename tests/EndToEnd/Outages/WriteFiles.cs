@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text;
 using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Languages;
@@ -11,9 +10,6 @@ namespace Broadsheet.Tests.EndToEnd.Outages;
 /// <summary>The files that <c>writes.txt</c> uploads. The same words make the same file.</summary>
 internal static class WriteFiles
 {
-    // A repeated request must have the same body.
-    private static readonly ConcurrentDictionary<string, string> Exports = [];
-
     public static HttpContent Create(string kind, string words) =>
         kind switch
         {
@@ -22,7 +18,7 @@ internal static class WriteFiles
             "theme" => new ByteArrayContent(TestTheme.Zip(words)),
             "language" => new ByteArrayContent(File.ReadAllBytes(LanguageUploadTests.Welsh)),
             "font" => new ByteArrayContent(CreateFont()),
-            "export" => new StringContent(Exports.GetOrAdd(words, CreateExport)),
+            "export" => new StringContent(CreateExport(words)),
             "bytes" => new ByteArrayContent(Encoding.UTF8.GetBytes(words.Replace("\\n", "\n"))),
             _ => new StringContent(words, Encoding.UTF8, kind),
         };

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net.Http.Headers;
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -12,6 +13,7 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
     private const int MaxRedirects = 3;
 
     private readonly Dictionary<string, string> values = [];
+    private readonly Dictionary<string, (byte[] Bytes, MediaTypeHeaderValue? Type)> files = [];
     private string request = "";
     private string[] headers = [];
 
@@ -173,7 +175,7 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
         );
     }
 
-    private static HttpContent? CreateContent(string body, bool isForm)
+    private HttpContent? CreateContent(string body, bool isForm)
     {
         if (body is ['@', .. var name])
             return ReadFile(name);
@@ -193,8 +195,18 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
         return form;
     }
 
-    private static HttpContent ReadFile(string name) =>
-        WriteFiles.Create(name.Split(':', 2)[0], name.Split(':', 2).ElementAtOrDefault(1) ?? "");
+    // An archive has the time of its creation, and a repeated request must have the same body.
+    private ByteArrayContent ReadFile(string name)
+    {
+        if (!files.TryGetValue(name, out var file))
+        {
+            using var made = WriteFiles.Create(name.Split(':', 2)[0], name.Split(':', 2).ElementAtOrDefault(1) ?? "");
+            using var bytes = new MemoryStream();
+            made.CopyTo(bytes, null, default);
+            files[name] = file = (bytes.ToArray(), made.Headers.ContentType);
+        }
+        return new(file.Bytes) { Headers = { ContentType = file.Type } };
+    }
 
     [GeneratedRegex(@"\{([a-z][A-Za-z]*)\}")]
     private static partial Regex Placeholder();

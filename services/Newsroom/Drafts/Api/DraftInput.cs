@@ -44,7 +44,10 @@ internal sealed class DraftInput(Actor actor, UiText text, IOptions<SiteOptions>
                     ("field", PlainText.ToLine(unknown, MaxFieldName)),
                     ("fields", string.Join(", ", DraftArticle.Fields))
                 ]
-            );
+            )
+            {
+                Field = prefix + PlainText.ToLine(unknown, MaxFieldName),
+            };
         // Skipping these could publish what must wait.
         var isPublished = DraftArticle.GetText(article["status"]) is null or nameof(ArticleStatus.Published);
         if (!isPublished || !IsLifted(article["embargo"]))

@@ -40,7 +40,10 @@ internal static class PeopleApi
             )
             .Produces<IssuedLink>()
             .ProducesProblem(409);
-        api.MapPost("/recovery-link", RecoverAsync)
+        api.MapPost("/recovery-link", (HttpContext context, LinkIssuer issuer) =>
+                JsonBody.HandleAsync<PersonRequest>(context.Request, sent => RecoverAsync(sent, context, issuer))
+            )
+            .AcceptsJson<PersonRequest>()
             .AllowDiskReserve()
             .ReturnsSecret()
             .WithSummary("Create a link with which a person sets a new password")
@@ -51,7 +54,10 @@ internal static class PeopleApi
             )
             .Produces<IssuedLink>()
             .ProducesProblem(404);
-        api.MapPost("/invitations", InviteAsync)
+        api.MapPost("/invitations", (HttpRequest request, LinkIssuer issuer, DirectMailer mailer, Actor actor) =>
+                JsonBody.HandleAsync<InvitationRequest>(request, sent => InviteAsync(sent, issuer, mailer, actor))
+            )
+            .AcceptsJson<InvitationRequest>()
             .RunsAtMostOnce()
             .ReturnsSecret()
             .WithSummary("Invite a person")
@@ -74,7 +80,10 @@ internal static class PeopleApi
 
     private static void MapPerson(RouteGroupBuilder one)
     {
-        one.MapPut("/role", GrantAsync)
+        one.MapPut("/role", (string id, HttpContext context, PeopleAdministration people) =>
+                JsonBody.HandleAsync<PersonRequest>(context.Request, sent => GrantAsync(id, sent, context, people))
+            )
+            .AcceptsJson<PersonRequest>()
             .WithSummary("Set a person's role and sections")
             .WithDescription(
                 "It replaces both, so without `sections` the person reaches all. The last administrator cannot get "

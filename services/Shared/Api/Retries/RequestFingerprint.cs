@@ -45,7 +45,9 @@ internal sealed class RequestFingerprint : IDisposable
     {
         if (longBody is null)
             return null;
-        await longBody.CopyToAsync(Stream.Null, cancellation);
+        // A handler that has passed the body on to another service has closed it, which completes the hash.
+        if (longBody.CanRead)
+            await longBody.CopyToAsync(Stream.Null, cancellation);
         return Convert.ToHexStringLower(whole.Hash!);
     }
 

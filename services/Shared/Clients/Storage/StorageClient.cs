@@ -99,8 +99,11 @@ public sealed class StorageClient(
         );
 
     /// <summary>The articles that use a picture, the newest first.</summary>
-    public Task<Result<MediumUse[]>> ListMediumUsesAsync(string id, CancellationToken cancellation) =>
-        GetAsync<MediumUse[]>($"/articles/media/{Uri.EscapeDataString(id)}/uses", cancellation);
+    public Task<Result<MediumUse[]>> ListMediumUsesAsync(
+        string id,
+        CancellationToken cancellation,
+        bool isWhole = false
+    ) => GetAsync<MediumUse[]>($"/articles/media/{Uri.EscapeDataString(id)}/uses?all={isWhole}", cancellation);
 
     /// <summary>Gives the next articles of a term their new names. Status 409: Storage lacks the rename yet.</summary>
     public Task<Result<RefileProgress>> RefileAsync(RefileRequest request, CancellationToken cancellation) =>
