@@ -48,6 +48,7 @@ internal static class ApiDocument
     {
         var document = await DescribeAsync(endpoints);
         DerivedSchemas.Add(document);
+        FieldCorrection.Apply(document);
         document.Remove(OperationWriter.PathParameters);
         foreach (var tag in document["tags"]!.AsArray())
             tag!.AsObject().Remove(OperationWriter.TagPaths);
