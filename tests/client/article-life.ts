@@ -1,32 +1,20 @@
 // An article's life through a client that is generated from /api/openapi.json. GeneratedClientTests runs it.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import createClient from "openapi-fetch";
-import type { components, paths } from "./obj/api.js";
+import { api, inDays, read } from "./client.js";
+import type { components } from "./obj/api.js";
 
 export type EarlierSchemas = Pick<
   components["schemas"],
   "Answer" | "Hit" | "SectionCount" | "BroughtPicture" | "FoundFeed" | "TakenArticle"
 >;
 
-const { BROADSHEET_SITE: baseUrl, BROADSHEET_KEY: key } = process.env;
-assert(baseUrl && key, "Set BROADSHEET_SITE and BROADSHEET_KEY.");
-const api = createClient<paths>({ baseUrl, headers: { Authorization: `Bearer ${key}` } });
-
-async function read<T>(call: Promise<{ data?: T; error?: unknown }>): Promise<T> {
-  const { data, error } = await call;
-  assert(data !== undefined, JSON.stringify(error));
-  return data;
-}
-
-const inHours = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString();
-
 // Publish under embargo.
 const guid = randomUUID();
 const accepted = await read(
   api.POST("/api/articles", {
     params: { header: { "If-None-Match": "*" } },
-    body: { guid, headline: "Ferry stops", body: `<p>${guid}</p>`, kind: "Live", urgency: 4, embargo: inHours(1) },
+    body: { guid, headline: "Ferry stops", body: `<p>${guid}</p>`, kind: "Live", urgency: 4, embargo: inDays(1) },
   }),
 );
 assert("receipts" in accepted);
@@ -57,9 +45,9 @@ assert(diff.text.some(({ kind, text }) => kind === "added" && text.includes("run
 // Schedule a change, move it and cancel it.
 // @ts-expect-error A plan needs a time.
 assert.equal((await api.POST("/api/articles/{id}/plans", { params, body: { urgency: 1 } })).response.status, 400);
-const { plan } = await read(api.POST("/api/articles/{id}/plans", { params, body: { kind: null, time: inHours(1) } }));
+const { plan } = await read(api.POST("/api/articles/{id}/plans", { params, body: { kind: null, time: inDays(1) } }));
 assert(plan);
-const time = inHours(2);
+const time = inDays(2);
 await api.PUT("/api/articles/{id}/plans/{plan}", { params: { path: { ...path, plan }, query: { time } } });
 const plans = await read(api.GET("/api/articles/{id}/plans", { params }));
 assert.deepEqual(plans.map((listed) => Date.parse(listed.time)), [Date.parse(time)]);

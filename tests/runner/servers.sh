@@ -39,6 +39,11 @@ provide() {
   fi
 }
 
+# The test of the C# client generates and builds it without a network.
+restore_kiota() (
+  cd tests/client/csharp && dotnet tool restore >/dev/null && dotnet restore -v quiet
+)
+
 # Runs in the background, and leaves what it has found in tests/out/servers/variables.
 set_up() {
   if [ $EUID = 0 ] || unshare --user --map-current-user --pid --fork --mount-proc true; then
@@ -60,6 +65,7 @@ set_up() {
     provide BROADSHEET_TEST_RELEASE release
   fi
   if has_long_test SoldSubscriptionTests; then provide BROADSHEET_TEST_RELEASE_04 release 8410a463; fi
+  if wants endtoend && [ "$level" != gate ]; then restore_kiota || echo "Kiota could not be restored."; fi
   has npm || return 0
   if wants format endtoend; then
     npm ci --prefix tests/client --prefer-offline --engine-strict --silent || echo "npm ci failed in tests/client."
