@@ -5,6 +5,7 @@ import { checkList } from "./paging.js";
 const articleId = readVariable("BROADSHEET_ARTICLE");
 const draftId = readVariable("BROADSHEET_DRAFT");
 const importId = readVariable("BROADSHEET_IMPORT");
+const pictureId = readVariable("BROADSHEET_PICTURE");
 const sendingId = readVariable("BROADSHEET_SENDING");
 const webhookId = readVariable("BROADSHEET_WEBHOOK");
 const wireId = readVariable("BROADSHEET_WIRE");
@@ -78,6 +79,10 @@ await checkList(
 await checkList(
   (query, link) => api.GET("/api/media", { params: { query }, ...link }),
   (page) => page.items.map((entry) => entry.id),
+);
+await checkList(
+  (query, link) => api.GET("/api/media/{id}/uses", { params: { path: { id: pictureId }, query }, ...link }),
+  (page) => page.articles.map((entry) => entry.articleId),
 );
 await checkList(
   (query, link) => api.GET("/api/members", { params: { query }, ...link }),

@@ -29,7 +29,9 @@ internal sealed class DraftComments(DraftStore store, Actor actor, AuditLog audi
     )
     {
         if (string.IsNullOrWhiteSpace(words) || words.Length > MaxText || commentId is { Length: 0 or > MaxId })
-            return new Problem(text["draft.error.comment", MaxText]);
+            return new Problem(text["draft.error.comment", MaxText]).At(
+                commentId is { Length: 0 or > MaxId } ? "id" : "text"
+            );
         var comment = new DraftComment(
             commentId ?? Guid.NewGuid().ToString("N"),
             actor.Name,

@@ -82,6 +82,19 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
         Assert.Contains("Ignored-Fields: " + field, accepted.Headers);
     }
 
+    [Theory]
+    [InlineData(2_000, 200)]
+    [InlineData(2_001, 400)]
+    public async Task A_strict_note_is_rejected_if_its_end_would_be_cut_off(int length, int status)
+    {
+        var story = new TestStory(site);
+        await story.PostAsync();
+
+        var reply = await story.SendAsync("POST /notes", new { text = new string('a', length) }, Strict);
+
+        Assert.Equal(status, reply.Status);
+    }
+
     [Fact]
     public async Task A_strict_batch_rejects_only_the_lines_with_an_unknown_field()
     {

@@ -83,7 +83,7 @@ public sealed class LostResponseTests
             JsonNode
                 .Parse((await SendAsync(site, "GET /api/sendings")).Text)!
                 .AsArray()
-                .All(one => (string?)one!["state"] == "Finished")
+                .All(one => (string?)one!["state"] == "Done")
         );
         // A mail that a crashing process had claimed counts as unknown, and is not sent again.
         Assert.InRange(mails.Count, 1, Rounds);

@@ -73,7 +73,7 @@ internal sealed class NotesModule(string service)
         api.MapGet("/notes/{id}", async (string id, DocumentCollection<Note> notes) =>
             (await notes.FindAsync(id, default))?.Text ?? "none"
         );
-        api.MapPut("/notes/{id}", WriteAsync).Audit("notes.written");
+        api.MapPut("/notes/{id}", WriteAsync).Accepts<NoteRequest>("application/json").Audit("notes.written");
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>

@@ -59,6 +59,7 @@ public sealed class FilledListSite : IAsyncLifetime
         foreach (var network in (string[])["Telegram", "Mastodon", "Bluesky"])
             accounts.Add(await TestAccount.StartAsync(Site, network));
         Variables["BROADSHEET_ARTICLE"] = await AddLiveArticleAsync();
+        Variables["BROADSHEET_PICTURE"] = await AddSharedPictureAsync();
         Variables["BROADSHEET_WIRE"] = await AddProposalAsync();
         Variables["BROADSHEET_DRAFT"] = await AddDraftAsync();
         Variables["BROADSHEET_SENDING"] = await AddRefusedSendingAsync(newsletter);
@@ -96,6 +97,18 @@ public sealed class FilledListSite : IAsyncLifetime
             await SendAsync($"POST /api/articles/{story.Id}/plans", new { headline = $"Day {number}", time });
         }
         return story.Id;
+    }
+
+    private async Task<string> AddSharedPictureAsync()
+    {
+        var id = (await SendAsync("GET /api/media?kind=picture"))["items.0.id"]!;
+        for (var number = 0; number < Rows; number++)
+        {
+            var story = new TestStory(Site);
+            await story.PostAsync(new { pictures = new[] { new { mediaId = id } } });
+            await story.ReadAsync();
+        }
+        return id;
     }
 
     private async Task<string> AddProposalAsync()

@@ -105,6 +105,12 @@ internal static class ListTour
             url => api.Media.WithUrl(url).GetAsync(),
             page => page.Items?.Select(entry => entry.Id)
         );
+        var uses = api.Media[SiteConnection.ReadVariable("BROADSHEET_PICTURE")].Uses;
+        await pager.CheckAsync(
+            limit => uses.GetAsync(request => request.QueryParameters.Limit = limit),
+            url => uses.WithUrl(url).GetAsync(),
+            page => page.Articles?.Select(entry => entry.ArticleId)
+        );
         await pager.CheckAsync(
             limit => api.Members.GetAsync(request => request.QueryParameters.Limit = limit),
             url => api.Members.WithUrl(url).GetAsync(),

@@ -4,6 +4,7 @@ using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -149,6 +150,8 @@ internal static class ArticleEditsApi
     private static async Task<IResult> AddNoteAsync(string id, HttpRequest request, ArticleEditSender sender)
     {
         var note = await RequestBody.ReadJsonAsync<NoteRequest>(request);
+        if (ArticleNotes.IsCut(note.Value) && UnknownFields.NoteSkipped(request.HttpContext, ["text"]) is { } cut)
+            return cut.ToHttpResult();
         return note.Ok ? await sender.AddNoteAsync(id, request, note.Value) : note.Problem.ToHttpResult();
     }
 

@@ -5,6 +5,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
+using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Broadsheet.Web;
@@ -82,8 +83,13 @@ internal static class ArticleStatement
     }
 
     /// <summary>The fields that are unknown, and those whose value cannot be used or is used only in part.</summary>
-    internal static IReadOnlyList<string> ListUnused(ArticleRequest sent) =>
-        [.. FindIgnored(sent) ?? [], .. ArticleNormalizer.ListUnusableFields(sent.ToDraft())];
+    internal static IReadOnlyList<string> ListUnused(ArticleRequest sent)
+    {
+        List<string> unused = [.. FindIgnored(sent) ?? [], .. ArticleNormalizer.ListUnusableFields(sent.ToDraft())];
+        if (sent.Notes?.Any(ArticleNotes.IsCut) == true)
+            unused.Add("notes");
+        return unused;
+    }
 
     /// <summary>Names of members that were not read; null if there are none.</summary>
     internal static IReadOnlyList<string>? FindIgnored(ArticleRequest sent)

@@ -11,6 +11,9 @@ internal static class ArticleNotes
     private const int MaxText = 2_000;
     private const int MaxReason = 10_000;
 
+    /// <summary>Whether a note's text is longer than readers get it.</summary>
+    public static bool IsCut(NoteRequest? note) => PlainText.ToLine(note?.Text, 2 * MaxText)?.Length > MaxText;
+
     /// <summary>
     /// The notes as an article has them. A note that the article has already keeps its time and version.
     /// </summary>
