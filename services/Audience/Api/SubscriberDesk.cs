@@ -59,7 +59,8 @@ internal sealed class SubscriberDesk(
         // A mistyped field would end all newsletters instead of one.
         if (request.Unknown?.Keys.FirstOrDefault() is { } unknown)
             return new Problem(
-                $"{UnknownFields.Shorten(unknown)}: give only the fields email, newsletter and time. Nothing was changed."
+                $"{UnknownFields.Shorten(unknown)}: give only the fields email, newsletter and time. "
+                    + "Nothing was changed."
             );
         if (isSubscribed && request.Time > now + ClockTolerance)
             return new Problem("time: this is in the future. Give the time at which the reader chose.");

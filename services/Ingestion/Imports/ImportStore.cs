@@ -20,7 +20,9 @@ internal sealed class ImportStore(
 
     public const int NotesPerPage = 500;
 
-    /// <summary>A cursor of notes: the last part that was read whole, and the count of the next one's that were.</summary>
+    /// <summary>
+    /// A cursor of notes: the last part that was read whole, and the count of the next one's that were.
+    /// </summary>
     public const string CursorPattern = @"(?:(?:[0-9]u?-)?[a-z][0-9a-f]*)?(?:\.[0-9]{1,9})?";
 
     private const int PartsPerRead = 20;

@@ -25,7 +25,9 @@ internal sealed class DraftStore(
     public async Task<Result<Draft>> FindAsync(string id, CancellationToken cancellation) =>
         Check(await sections.FollowAsync(await drafts.FindAsync(id, cancellation), cancellation));
 
-    /// <summary>The problem of a request that names another version than the draft has; null if it names none.</summary>
+    /// <summary>
+    /// The problem of a request that names another version than the draft has; null if it names none.
+    /// </summary>
     public Problem? CheckVersion(Draft draft, int? version) =>
         version is null || version == draft.Version
             ? null

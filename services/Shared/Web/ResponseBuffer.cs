@@ -5,7 +5,9 @@ namespace Broadsheet.Web;
 /// <summary>Holds a response back, so that the host can add headers to it, change it or store it.</summary>
 public static class ResponseBuffer
 {
-    /// <summary>Runs a handler and returns the body that it wrote. Its status and headers are set, but not sent.</summary>
+    /// <summary>
+    /// Runs a handler and returns the body that it wrote. Its status and headers are set, but not sent.
+    /// </summary>
     public static async Task<byte[]> CaptureAsync(HttpContext context, RequestDelegate handler)
     {
         var response = context.Response;

@@ -17,7 +17,9 @@ public sealed record StorePaging(int? DefaultLimit, int MaxLimit, string? Cursor
     /// <summary>The pattern of a cursor that is a version or a count.</summary>
     public const string Number = "[0-9]{1,9}";
 
-    /// <summary>False if the response has no cursor, so that the handler calls <see cref="PageQuery.LinkTo"/>.</summary>
+    /// <summary>
+    /// False if the response has no cursor, so that the handler calls <see cref="PageQuery.LinkTo"/>.
+    /// </summary>
     public bool HasNextField { get; init; } = true;
 
     /// <summary>

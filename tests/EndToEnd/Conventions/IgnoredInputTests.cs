@@ -100,8 +100,8 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
     {
         var good = new TestStory(site);
         var bad = new TestStory(site);
-        var lines =
-            $"{good.Create().ToJsonString()}\n{bad.Create(new { source = new { name = "A", nmae = "B" } }).ToJsonString()}\n";
+        var misspelt = bad.Create(new { source = new { name = "A", nmae = "B" } });
+        var lines = $"{good.Create().ToJsonString()}\n{misspelt.ToJsonString()}\n";
 
         var reply = await good.SendAsync("POST /api/articles", lines, Strict, "application/x-ndjson");
 

@@ -6,7 +6,9 @@ using static Broadsheet.Tests.EndToEnd.Guarantees.ApiCall;
 
 namespace Broadsheet.Tests.EndToEnd.Conventions;
 
-/// <summary>Lists that change while a client reads them. The generated clients page through every list at rest.</summary>
+/// <summary>
+/// Lists that change while a client reads them. The generated clients page through every list at rest.
+/// </summary>
 public sealed partial class PagingTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
     [Fact]

@@ -221,7 +221,9 @@ internal static class PeopleApi
     /// <summary>The person to invite, and the rights that they get.</summary>
     /// <param name="Email">The address with which the person will sign in.</param>
     /// <param name="Role"><c>writer</c>, <c>editor</c> or <c>administrator</c>.</param>
-    /// <param name="Sections">The sections to which the person is limited, with their subsections; by default all.</param>
+    /// <param name="Sections">
+    /// The sections to which the person is limited, with their subsections; by default all.
+    /// </param>
     /// <param name="SendMail">Whether the site mails the link. By default you pass it on yourself.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record InvitationRequest(string? Email, string? Role, string?[]? Sections, bool? SendMail);
@@ -230,8 +232,8 @@ internal static class PeopleApi
     /// <param name="Url">The link with which the person joins. It works once, and is not shown again.</param>
     /// <param name="Expires">Time from which the link no longer works.</param>
     /// <param name="Mail">
-    /// <c>sent</c>, <c>saved</c> to a file by a site without a relay, <c>failed</c> or <c>unknown</c>. It is <c>none</c>
-    /// without <c>sendMail</c>.
+    /// <c>sent</c>, <c>saved</c> to a file by a site without a relay, <c>failed</c> or <c>unknown</c>. It is
+    /// <c>none</c> without <c>sendMail</c>.
     /// </param>
     /// <param name="MailError">The reason why the mail was not sent; absent if there is none.</param>
     internal sealed record InvitationResponse(string Url, DateTimeOffset Expires, string Mail, string? MailError);

@@ -6,7 +6,9 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Api.Retries;
 
-/// <summary>Runs a request with an <c>Idempotency-Key</c> once, and answers its repetitions with that response.</summary>
+/// <summary>
+/// Runs a request with an <c>Idempotency-Key</c> once, and answers its repetitions with that response.
+/// </summary>
 internal sealed class IdempotentRequests(IdempotencyStore store, TimeProvider time)
 {
     private const int MaxKeyLength = 255;

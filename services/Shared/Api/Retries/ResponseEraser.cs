@@ -3,7 +3,9 @@ using Broadsheet.Hosting.Modules;
 
 namespace Broadsheet.Api.Retries;
 
-/// <summary>Removes all stored responses when an article or a picture is erased, because any may have its words.</summary>
+/// <summary>
+/// Removes all stored responses when an article or a picture is erased, because any may have its words.
+/// </summary>
 internal sealed class ResponseEraser(IdempotencyStore store) : ModuleEraser
 {
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation)

@@ -20,7 +20,9 @@ public sealed record TimePosition(DateTimeOffset Time, string Id)
             : null;
     }
 
-    /// <summary>Reads the records of a query after a place, the newest first, in batches of the query's limit.</summary>
+    /// <summary>
+    /// Reads the records of a query after a place, the newest first, in batches of the query's limit.
+    /// </summary>
     public static async IAsyncEnumerable<T> ReadNewestAsync<T>(
         DocumentCollection<T> collection,
         DocumentQuery<T> query,
