@@ -29,6 +29,7 @@ internal static class FailedApi
         api.MapPost("/failed/retry", async (FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.RetryAsync(null, cancellation))
             )
+            .WithMetadata(new SingleLookup("POST /api/failed/{id}/retry retries one message or group."))
             .WithSummary("Retry all failed messages")
             .WithDescription(
                 "The messages leave the list, and return if they fail again. Those that are none of the site's events "
@@ -50,6 +51,7 @@ internal static class FailedApi
         api.MapDelete("/failed", async (FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.DropAsync(null, cancellation))
             )
+            .WithMetadata(new SingleLookup("DELETE /api/failed/{id} drops one message or group."))
             .WithSummary("Drop all failed messages; articles that were never stored are lost")
             .WithDescription(
                 "This cannot be undone. The sender of a lost article must send it again. The response has the number "

@@ -17,7 +17,7 @@ internal static class MembersApi
 {
     private static readonly StorePaging Pages = new(AudienceClient.PageSize, MaxLimit: 500) { AcceptsAnyLimit = true };
 
-    private static readonly PersonLookup Lookup = new(
+    private static readonly SingleLookup Lookup = new(
         "POST /api/members/search finds a member by e-mail address, and GET /api/members/{id} by id."
     );
 
@@ -78,7 +78,7 @@ internal static class MembersApi
                 HandleAsync(request, (MemberAddress body) => SearchAsync(body.Email ?? "", page, members))
             )
             .Paged(Pages with { HasNextField = false })
-            .WithMetadata(new PersonLookup("Send the address in the body, as the field email."))
+            .WithMetadata(new SingleLookup("Send the address in the body, as the field email."))
             .ChangesNothing()
             .AllowDiskReserve()
             .Accepts<MemberAddress>("application/json")

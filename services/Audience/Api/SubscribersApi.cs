@@ -23,7 +23,7 @@ internal static class SubscribersApi
 
     private static readonly StorePaging Pages = new(AudienceClient.PageSize, MaxLimit: 500) { AcceptsAnyLimit = true };
 
-    private static readonly PersonLookup Lookup = new(
+    private static readonly SingleLookup Lookup = new(
         "POST /api/subscribers/search finds a subscriber by e-mail address, "
             + "and GET /api/subscribers/{subscriber} by id."
     );

@@ -75,7 +75,7 @@ internal static class CommentsApi
                     )
             )
             .Paged(Pages)
-            .WithMetadata(new PersonLookup("Give a member's id as author, or an e-mail address or words as q."))
+            .WithMetadata(new SingleLookup("Give a member's id as author, or an e-mail address or words as q."))
             .WithSummary("List the comments that wait for a decision, with view=all the newest, or search with q")
             .WithDescription(
                 "The queue has held and reported comments. A search reads for five seconds at most, so follow the next "
@@ -186,7 +186,7 @@ internal static class CommentsApi
     {
         api.MapGet("/comments/bans", (BanDesk desk) => desk.ListBannedAsync())
             .Paged(new HostPaging())
-            .WithMetadata(new PersonLookup("GET /api/comments/authors/{id} has the ban of one member."))
+            .WithMetadata(new SingleLookup("GET /api/comments/authors/{id} has the ban of one member."))
             .WithSummary("List the members whose ban is running")
             .WithDescription(
                 "Bans that have ended or were lifted are left out. The ban of an erased member stays until it ends."
@@ -248,7 +248,7 @@ internal static class CommentsApi
                     Respond(await inbox.ListAsync(handled == true, page.After, GetSections(request), page.Limit))
             )
             .Paged(Pages)
-            .WithMetadata(new PersonLookup("Read its pages, and compare the field email."))
+            .WithMetadata(new SingleLookup("Read its pages, and compare the field email."))
             .WithSummary("List the open or the handled messages of the contact form, the newest first")
             .WithDescription("A key with a section limit gets only the messages about articles of its sections.")
             .WithMetadata(

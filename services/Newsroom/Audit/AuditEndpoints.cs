@@ -24,7 +24,7 @@ internal static class AuditEndpoints
                     Replaces = "before",
                 }
             )
-            .WithMetadata(new PersonLookup("Give the id of a person from GET /api/people as actor."))
+            .WithMetadata(new SingleLookup("Give the id of a person from GET /api/people as actor."))
             .WithSummary("Read the newsroom's audit log, the newest first")
             .WithDescription(
                 "It has the acts of people and of API keys. If you give several filters, an entry must match all."

@@ -61,6 +61,12 @@ internal static class SponsorsApi
         if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
             return EntityVersion.Unreadable.ToHttpResult();
         var sent = await RequestBody.ReadJsonAsync<Sponsor>(request);
+        if (
+            sent.Value?.Id is { Length: > 0 } given
+            && given != id
+            && UnknownFields.NoteSkipped(request.HttpContext, ["id"]) is { } skipped
+        )
+            return skipped.ToHttpResult();
         var saved = sent.Ok
             ? await editor.SaveAsync(
                 id,

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
@@ -24,8 +25,7 @@ internal sealed class TermCatalog(
     public async Task<Result<TermListPage>> ListAsync(
         TermKind kind,
         string text,
-        int skip,
-        int take,
+        PageQuery query,
         CancellationToken cancellation
     )
     {
@@ -41,7 +41,11 @@ internal sealed class TermCatalog(
                 )
             )
             .ToList();
-        var page = found.Skip(skip).Take(take).ToList();
+        if (FindStart(found, query.After) is not { } skip)
+            return NeighbourCursor.Lost;
+        var page = found.Skip(skip).Take(query.Limit).ToList();
+        if (skip + page.Count < found.Count)
+            query.LinkTo(NeighbourCursor.Create(page[^1].Key, found[skip + page.Count].Key));
         // The spelling of a name costs a query, so it is read for the page alone.
         var named =
             kind == TermKind.Section ? all : await LoadAsync(kind, [.. page.Select(entry => entry.Key)], cancellation);
@@ -51,6 +55,16 @@ internal sealed class TermCatalog(
             skip + page.Count < found.Count ? skip + page.Count : null,
             [.. running.Where(move => move.Kind == kind && !move.IsFinished).Select(move => move.ToReport())]
         );
+    }
+
+    // The field next is a count of entries, and so skips some when earlier ones are deleted. The link does not.
+    private static int? FindStart(List<TermEntry> found, string? after)
+    {
+        if (after is null)
+            return 0;
+        return int.TryParse(after, CultureInfo.InvariantCulture, out var count)
+            ? count
+            : NeighbourCursor.FindStart(found.Select(entry => entry.Key), after);
     }
 
     /// <summary>A term with its version, which is 1 until it has a record.</summary>

@@ -60,7 +60,12 @@ internal static class TermsApi
                 ListAsync(catalog, kind, text, page, cancellation)
             )
             .RequireScope(KeyScope.Read)
-            .Paged(new StorePaging(DefaultLimit, MaxLimit, StorePaging.Number))
+            .Paged(
+                new StorePaging(DefaultLimit, MaxLimit, $"{StorePaging.Number}|{NeighbourCursor.Pattern}")
+                {
+                    HasNextField = false,
+                }
+            )
             .WithMetadata(new ApiParameter("text", $"A part of the name, in any case; at most {MaxText} characters."))
             .WithSummary($"List {plural} with their numbers of articles, and the renames and merges under way")
             .WithDescription(
@@ -184,7 +189,7 @@ internal static class TermsApi
                 .WithCode("tooLong", ("count", MaxText))
                 .At("text")
                 .ToHttpResult();
-        var page = await catalog.ListAsync(kind, text ?? "", query.AfterNumber ?? 0, query.Limit, cancellation);
+        var page = await catalog.ListAsync(kind, text ?? "", query, cancellation);
         return page.Ok ? TypedResults.Ok(page.Value) : page.Problem.ToHttpResult();
     }
 

@@ -38,6 +38,19 @@ public static class ProblemFields
         };
     }
 
+    /// <summary>
+    /// The field with whose path a detail begins, as in <c>pictures[0].alt: give at most…</c>; or null.
+    /// </summary>
+    public static string? FindField(string? detail)
+    {
+        if (detail?.Split(": ", 2) is not [[var first, ..] path, _])
+            return null;
+        var isPath =
+            char.IsAsciiLetterLower(first)
+            && path.All(letter => char.IsLetterOrDigit(letter) || letter is '.' or '[' or ']' or '_');
+        return isPath || path == "If-Match" ? path : null;
+    }
+
     /// <summary>The code that all problems with a status have, unless they name their own.</summary>
     public static string? FindGeneralCode(int status) =>
         status switch

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
@@ -13,7 +12,7 @@ namespace Broadsheet.Hosting;
 /// also where the framework
 /// answers.
 /// </summary>
-internal static partial class ProblemDetailsRegistration
+internal static class ProblemDetailsRegistration
 {
     public static void AddProblems(this IServiceCollection services)
     {
@@ -29,21 +28,14 @@ internal static partial class ProblemDetailsRegistration
         if (problem.Status is not { } status)
             return;
         problem.Extensions.TryAdd(ProblemFields.Code, ProblemFields.FindGeneralCode(status) ?? NameStatus(status));
-        if (
-            status < StatusCodes.Status500InternalServerError
-            && FieldPrefix().Match(problem.Detail ?? "") is { Success: true } prefix
-        )
-            problem.Extensions.TryAdd(ProblemFields.Field, prefix.Value);
+        if (status < StatusCodes.Status500InternalServerError && ProblemFields.FindField(problem.Detail) is { } field)
+            problem.Extensions.TryAdd(ProblemFields.Field, field);
     }
 
     private static string NameStatus(int status) =>
         JsonNamingPolicy.CamelCase.ConvertName(
             string.Concat(ReasonPhrases.GetReasonPhrase(status).Where(char.IsLetter))
         );
-
-    // A problem with one field begins with its path and a colon: "pictures[0].alt: give at most…".
-    [GeneratedRegex(@"^([a-z][\w.\[\]]{0,100}|If-Match)(?=: )", RegexOptions.None, matchTimeoutMilliseconds: 1_000)]
-    private static partial Regex FieldPrefix();
 
     private static string? Advice(int? status) =>
         status switch

@@ -13,10 +13,12 @@ internal sealed class DeclaredInput
 {
     private const int MaxStrayBytes = 64 * 1024;
 
+    private static readonly string[] Conditions = [ApiParameter.IfMatch.Name, ApiParameter.IfNoneMatch.Name];
+
     private readonly HashSet<string> parameters = new(StringComparer.OrdinalIgnoreCase);
-    private readonly PersonLookup? lookup;
+    private readonly SingleLookup? lookup;
     private readonly bool isList;
-    private readonly bool takesIfMatch;
+    private readonly HashSet<string> headers;
     private readonly bool takesBody;
 
     public DeclaredInput(RouteEndpointBuilder endpoint)
@@ -34,8 +36,8 @@ internal sealed class DeclaredInput
         isList = metadata.OfType<Paging>().Any();
         if (isList)
             parameters.UnionWith(["limit", "after"]);
-        lookup = metadata.OfType<PersonLookup>().LastOrDefault();
-        takesIfMatch = declared.Exists(one => one.Name == ApiParameter.IfMatch.Name);
+        lookup = metadata.OfType<SingleLookup>().LastOrDefault();
+        headers = [.. declared.Where(one => one.IsHeader).Select(one => one.Name)];
         takesBody = metadata.OfType<IAcceptsMetadata>().Any();
     }
 
@@ -46,33 +48,72 @@ internal sealed class DeclaredInput
         if (UnknownFields.IsStrict(request))
             context.Response.Headers["Preference-Applied"] = UnknownFields.StrictPreference;
 
-        var ignored = request.Query.Keys.Where(name => !parameters.Contains(name)).ToList();
-        if (ignored.Find(name => SelectsPerson(name, request.Query[name].ToString())) is { } filter)
+        var unknown = request
+            .Query.Where(one => !parameters.Contains(one.Key))
+            .ToDictionary(one => one.Key, one => one.Value.ToString());
+        if (!takesBody && context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
+            foreach (var (name, value) in await ReadStrayFieldsAsync(request))
+                unknown.TryAdd(name, value);
+
+        var harmful = unknown
+            .Select(one => FindHarm(request, one.Key, one.Value))
+            .FirstOrDefault(found => found is not null);
+        if (harmful is not null)
+            return harmful;
+
+        List<string> ignored = [.. unknown.Keys];
+        // Browsers and caches add conditions to a GET by themselves.
+        if (!HttpMethods.IsGet(request.Method))
+            ignored.AddRange(Conditions.Where(name => request.Headers.ContainsKey(name) && !headers.Contains(name)));
+        return UnknownFields.NoteInHeader(context, ignored);
+    }
+
+    private Problem? FindHarm(HttpRequest request, string name, string value)
+    {
+        var field = UnknownFields.Shorten(name);
+        if (SelectsOne(name, value))
             return new Problem(
-                $"{UnknownFields.Shorten(filter)}: this list has no such filter, and would return everybody. "
+                $"{field}: this endpoint has no such filter, and would take all entries. "
                     + (lookup?.Advice ?? "/api/openapi.json lists its filters.")
             )
             {
                 Code = "unknownFilter",
-                Field = UnknownFields.Shorten(filter),
+                Field = field,
             };
-
-        if (!takesIfMatch && request.Headers.IfMatch.Count > 0)
-            ignored.Add(ApiParameter.IfMatch.Name);
-        if (!takesBody && context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
-            ignored.AddRange(await ListStrayFieldsAsync(request));
-        return UnknownFields.NoteInHeader(context, ignored);
+        if (takesBody && !isList && HoldsBack(name, value))
+            return new Problem(
+                $"{field}: this endpoint has no such parameter, so nothing would be held back. Nothing was changed. "
+                    + "/api/openapi.json lists the fields of its body."
+            )
+            {
+                Code = "unknownHold",
+                Field = field,
+            };
+        return null;
     }
 
-    private bool SelectsPerson(string name, string value)
+    private bool SelectsOne(string name, string value)
     {
-        if (lookup is not null && PersonLookup.IsByPerson(name))
-            return true;
-        return (isList || lookup is not null) && PersonLookup.IsByEmail(name, value);
+        // An empty search means all. An empty address is a script's unset variable, and must not.
+        if (lookup is null)
+            return isList && value != "" && SingleLookup.IsByEmail(name, value);
+        return SingleLookup.IsByEmail(name, value) || (SingleLookup.IsSelector(name) && (value != "" || !isList));
     }
+
+    // Other endpoints take time and dryRun as parameters, so the slip is easy. A number in time only defeats a cache.
+    private static bool HoldsBack(string name, string value) =>
+        name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() switch
+        {
+            "time" or "publishat" or "embargountil" or "firstpublished" or "at" => value.Contains(
+                '-',
+                StringComparison.Ordinal
+            ),
+            "dryrun" => value.ToLowerInvariant() is not ("false" or "0"),
+            _ => HidingField.Matches(new(name, JsonSerializer.SerializeToElement(value))),
+        };
 
     // Many clients send {} or null where there is nothing to send. The body is left unread for the handler.
-    private static async Task<IEnumerable<string>> ListStrayFieldsAsync(HttpRequest request)
+    private static async Task<Dictionary<string, string>> ReadStrayFieldsAsync(HttpRequest request)
     {
         var read = await request.BodyReader.ReadAtLeastAsync(MaxStrayBytes, request.HttpContext.RequestAborted);
         var body = read.Buffer.ToArray();
@@ -81,11 +122,12 @@ internal sealed class DeclaredInput
             return [];
         try
         {
-            return JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(body)?.Keys.ToList() ?? [];
+            var fields = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(body) ?? [];
+            return fields.ToDictionary(field => field.Key, field => field.Value.GetRawText());
         }
         catch (JsonException)
         {
-            return ["body"];
+            return new() { ["body"] = "" };
         }
     }
 }

@@ -17,9 +17,13 @@ public static class EntityVersion
     /// </summary>
     public static int? Parse(StringValues ifMatch) =>
         ifMatch.ToString() is var value && value is "" or "*" ? 0
-        : int.TryParse(value.Trim('"'), NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
+        : int.TryParse(Unquote(value), NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
             ? version
         : null;
+
+    /// <summary>The text of an entity tag. A proxy that compresses a response marks its tag as weak.</summary>
+    public static string Unquote(string tag) =>
+        (tag.StartsWith("W/", StringComparison.Ordinal) ? tag[2..] : tag).Trim('"');
 
     /// <summary>The problem of a header that cannot be read.</summary>
     public static Problem Unreadable { get; } = new("If-Match: send the ETag as it was read, for example \"5\".");

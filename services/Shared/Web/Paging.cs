@@ -35,8 +35,9 @@ public abstract record Paging
             ? (int)Math.Min(limit, int.MaxValue)
             : null;
 
+    // Programs begin a list with after=0.
     private protected static string? ReadCursor(HttpRequest request) =>
-        request.Query["after"].ToString() is { Length: > 0 } cursor ? cursor : null;
+        request.Query["after"].ToString() is var cursor and not ("" or "0") ? cursor : null;
 
     // Programs send limit=0 or limit=all to lists that had no limit, and must still get their answer.
     private protected static Problem? IgnoreUnreadableLimit(HttpContext context) =>

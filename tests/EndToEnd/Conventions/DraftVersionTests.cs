@@ -26,7 +26,7 @@ public sealed class DraftVersionTests(OneProcessSite site) : IClassFixture<OnePr
         Assert.Equal(412, (await SendAsync(site, line, body, "If-Match: \"0\"")).Status);
         Assert.Equal(400, (await SendAsync(site, line, body, "If-Match: newest")).Status);
         Assert.Equal(before.Text, (await SendAsync(site, "GET " + draft)).Text);
-        Assert.InRange((await SendAsync(site, line, body, "If-Match: \"1\"")).Status, 200, 201);
+        Assert.InRange((await SendAsync(site, line, body, "If-Match: W/\"1\"")).Status, 200, 201);
     }
 
     [Fact]

@@ -24,21 +24,22 @@ public sealed class EveryWriteTests(FaultySite site) : IClassFixture<FaultySite>
         var script = WriteScript.Writes.Single(one => one.Head == write);
         var run = new WriteRun(site, await site.GetOwnerAsync(), script);
         await run.PrepareAsync();
-        var key = "Idempotency-Key: " + Guid.NewGuid();
+        var isPost = write.StartsWith("POST ", StringComparison.Ordinal);
+        string[] headers = isPost ? [Strict, "Idempotency-Key: " + Guid.NewGuid()] : [Strict];
 
         // Files and agencies' documents have formats of their own.
         if (!write.Contains(" @") && !write.Contains("/api/documents"))
         {
             var before = await run.FindMissingEffectAsync();
-            var rejected = await run.SendChangedAsync(AddField, Strict, key);
+            var rejected = await run.SendChangedAsync(AddField, headers);
             Assert.True(rejected.Status == 400 && rejected.Text.Contains("zzColour"), rejected.Text);
             Assert.Equal(before is null, await run.FindMissingEffectAsync() is null);
         }
 
-        var first = await run.SendChangedAsync(request => request, Strict, key);
+        var first = await run.SendChangedAsync(request => request, headers);
         Assert.True(first.Status < 300, first.Text);
-        if (write.StartsWith("POST ", StringComparison.Ordinal))
-            AssertRepeats(first, await run.SendChangedAsync(request => request, Strict, key), write);
+        if (isPost)
+            AssertRepeats(first, await run.SendChangedAsync(request => request, headers), write);
         Assert.Null(await run.FindMissingEffectAsync());
     }
 

@@ -181,6 +181,38 @@ public sealed class IdempotencyTests(FaultySite site) : IClassFixture<FaultySite
         Assert.Equal((409, "idempotency.interrupted"), (again.Status, again["code"]));
     }
 
+    [Theory]
+    [InlineData("notes")]
+    [InlineData("posts")]
+    public async Task A_key_that_may_not_read_gets_no_words_again_because_they_may_be_killed(string part)
+    {
+        var story = new TestStory(site);
+        await story.PostAsync(new { kind = "Live" });
+        await story.ReadAsync();
+        var writer = await CreateKeyAsync(site, new { scopes = "write".Split() });
+        var line = $"POST /api/articles/{story.Id}/{part}";
+        object body = part == "notes" ? new { text = word } : new { body = word };
+        var first = await SendAsync(site, line, body, key, writer);
+        Assert.Contains(word, first.Text);
+        await story.SendAsync("POST /kill");
+
+        var again = await SendAsync(site, line, body, key, writer);
+
+        Assert.Equal((first.Status, first["id"]), (again.Status, again["id"]));
+        Assert.DoesNotContain(word, again.Text);
+        Assert.DoesNotContain(story.Marker, again.Text);
+    }
+
+    [Fact]
+    public async Task An_empty_key_and_one_on_another_method_are_named_as_ignored()
+    {
+        var created = await SendAsync(site, Drafts, Draft, "Idempotency-Key: ");
+        var changed = await SendAsync(site, "PATCH /api/drafts/" + created["id"], new { state = "InReview" }, key);
+
+        Assert.Equal((201, 200), (created.Status, changed.Status));
+        Assert.All([created, changed], reply => Assert.Contains("Ignored-Fields: Idempotency-Key", reply.Headers));
+    }
+
     [Fact]
     public async Task A_key_that_is_too_long_is_rejected()
     {

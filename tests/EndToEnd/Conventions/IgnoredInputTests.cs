@@ -12,6 +12,7 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
     [Theory]
     [InlineData("/api/members?email=ann@example.org", "POST /api/members/search")]
     [InlineData("/api/members?filter=email:'ann'", "POST /api/members/search")]
+    [InlineData("/api/members?email=", "POST /api/members/search")]
     [InlineData("/api/members?Member_Id=7", "POST /api/members/search")]
     [InlineData("/api/members?who=ann@example.org", "POST /api/members/search")]
     [InlineData("/api/members/export?email=ann@example.org", "POST /api/members/search")]
@@ -34,6 +35,9 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
     [InlineData("/api/articles?status=killed&q=ferry&name=x", "status, q, name")]
     [InlineData("/api/me?email=ann@example.org", "email")]
     [InlineData("/api/keys?limit=all", "limit")]
+    [InlineData("/api/members?q=", "q")]
+    [InlineData("/api/articles?email=", "email")]
+    [InlineData("/api/subscribers?after=0", null)]
     [InlineData("/api/members?limit=0", "limit")]
     [InlineData("/api/comments?q=ann@example.org&author=7", null)]
     [InlineData("/api/articles?text=ann@example.org&LIMIT=1", null)]
@@ -58,16 +62,59 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
     [Fact]
     public async Task A_body_and_a_condition_that_an_endpoint_does_not_take_are_named()
     {
-        var reply = await SendAsync(site, "POST /api/failed/retry", new { ids = "7".Split() }, "If-Match: \"3\"");
+        const string Line = "POST /api/failed/retry";
+
+        var reply = await SendAsync(site, Line, new { colour = "red" }, "If-Match: \"3\"", "If-None-Match: *");
 
         Assert.Equal(200, reply.Status);
-        Assert.Contains("Ignored-Fields: If-Match, ids", reply.Headers);
-        Assert.Equal(200, (await SendAsync(site, "POST /api/failed/retry", new { }, Strict)).Status);
+        Assert.Contains("Ignored-Fields: colour, If-Match, If-None-Match", reply.Headers);
+        Assert.Equal(200, (await SendAsync(site, Line, new { }, Strict)).Status);
+    }
+
+    [Fact]
+    public async Task An_act_on_all_entries_is_rejected_if_it_names_one()
+    {
+        Assert.Equal("unknownFilter", (await SendAsync(site, "DELETE /api/failed?id=abc"))["code"]);
+        Assert.Equal("unknownFilter", (await SendAsync(site, "DELETE /api/failed?id="))["code"]);
+        Assert.Equal(
+            "unknownFilter",
+            (await SendAsync(site, "POST /api/failed/retry", new { ids = "7".Split() }))["code"]
+        );
+        Assert.Equal(200, (await SendAsync(site, "DELETE /api/failed?_=17")).Status);
+    }
+
+    [Theory]
+    [InlineData("time=2099-01-01T10:00:00Z", true)]
+    [InlineData("embargo=2099-01-01T10:00:00Z", true)]
+    [InlineData("publish_at=2099-01-01", true)]
+    [InlineData("draft=true", true)]
+    [InlineData("status=draft", true)]
+    [InlineData("dryRun=true", true)]
+    [InlineData("time=1700000000", false)]
+    [InlineData("status=published&draft=false&dryRun=false&embargo=", false)]
+    public async Task A_hold_in_the_query_is_rejected_instead_of_publishing_at_once(string query, bool isHold)
+    {
+        var story = new TestStory(site);
+        var other = new TestStory(site);
+        var draft = await SendAsync(
+            site,
+            "POST /api/drafts",
+            new { article = new { headline = other.Marker, body = other.Body } }
+        );
+
+        var posted = await story.SendAsync("POST /api/articles?" + query, story.Create());
+        var published = await SendAsync(site, $"POST /api/drafts/{draft["id"]}/publish?{query}");
+
+        Assert.Equal(isHold ? (400, 400) : (202, 200), (posted.Status, published.Status));
+        Assert.Equal(isHold, (await SendAsync(site, "GET /api/articles?text=" + story.Marker))["articles.0"] is null);
+        Assert.Equal(isHold, (await SendAsync(site, "GET /api/articles?text=" + other.Marker))["articles.0"] is null);
     }
 
     [Theory]
     [InlineData("canonicalUrl", "nowhere")]
     [InlineData("slug", "!!!")]
+    [InlineData("template", "a-name-that-goes-on-for-much-longer-than-the-eighty-characters-that-a-template-may-have")]
+    [InlineData("topics", "A topic that goes on for much longer than the eighty characters that a topic may have")]
     public async Task A_strict_article_is_rejected_for_a_value_that_would_be_ignored(string field, string value)
     {
         var story = new TestStory(site);
@@ -108,7 +155,7 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
         var answers = reply.Text.Split('\n');
         Assert.Contains("\"status\":202", answers[0]);
         Assert.Contains("\"status\":400", answers[1]);
-        Assert.Contains("source.nmae", answers[1]);
+        Assert.Contains("\"field\":\"source.nmae\"", answers[1]);
         Assert.Null((await SendAsync(site, "GET /api/articles?text=" + bad.Marker))["articles.0"]);
     }
 

@@ -34,6 +34,28 @@ public sealed partial class PagingTests(OneProcessSite site) : IClassFixture<One
     }
 
     [Fact]
+    public async Task A_client_that_deletes_each_page_of_topics_gets_every_topic_once()
+    {
+        var created = Enumerable.Range(0, 6).Select(number => $"zq{number}").ToList();
+        foreach (var name in created)
+            await SendAsync(site, "POST /api/site/topics", new { name });
+
+        var seen = new List<string>();
+        for (string? url = "/api/site/topics?text=zq&limit=2"; url is not null; )
+        {
+            var page = await SendAsync(site, "GET " + url);
+            foreach (var entry in JsonNode.Parse(page.Text)!["items"]!.AsArray())
+            {
+                seen.Add((string)entry!["id"]!);
+                Assert.Equal(204, (await SendAsync(site, "DELETE /api/site/topics/" + seen[^1])).Status);
+            }
+            url = FindNext(page);
+        }
+
+        Assert.Equal(created, seen.Order());
+    }
+
+    [Fact]
     public async Task A_page_goes_on_after_its_next_entry_was_deleted_and_says_so_if_both_neighbours_were()
     {
         for (var number = 0; number < 4; number++)

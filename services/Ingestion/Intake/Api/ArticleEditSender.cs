@@ -107,18 +107,17 @@ internal sealed class ArticleEditSender(
                 state = ResponseRedactor.RedactState(request, state, edit.Value.Note);
                 state = state with { Notices = ChangeNotice.Append(state.Notices, changes) };
 
-                return TypedResults.Ok(
-                    whole is null
-                        ? state
-                        : state with
-                        {
-                            Ignored = ArticleStatement.FindIgnored(whole),
-                            Notices = ChangeNotice.Append(
-                                state.Notices,
-                                ArticleNormalizer.DescribeExcessMedia(whole.ToDraft())
-                            ),
-                        }
-                );
+                if (whole is not null)
+                    state = state with
+                    {
+                        Ignored = ArticleStatement.FindIgnored(whole),
+                        Notices = ChangeNotice.Append(
+                            state.Notices,
+                            ArticleNormalizer.DescribeExcessMedia(whole.ToDraft())
+                        ),
+                    };
+                ResponseRedactor.RedactReplay(request, state);
+                return TypedResults.Ok(state);
             }
             if (
                 edited.Problem!.Status != StatusCodes.Status412PreconditionFailed

@@ -30,6 +30,7 @@ internal static class ArticleEditsApi
                     + "that was stopped."
             )
             .SendsETag(ArticlesApi.VersionField)
+            .WithMetadata(ApiParameter.IfNoneMatch)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404)
@@ -44,6 +45,7 @@ internal static class ArticleEditsApi
                     + "reword or remove it, `PATCH` the article's `notes`."
             )
             .SendsETag(ArticlesApi.VersionField)
+            .WithMetadata(ApiParameter.IfNoneMatch)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);
@@ -60,6 +62,7 @@ internal static class ArticleEditsApi
                     + "stopped. An article can have 50 scheduled changes, which share 8 MB."
             )
             .SendsETag(ArticlesApi.VersionField)
+            .WithMetadata(ApiParameter.IfNoneMatch)
             .Produces<ArticleState>()
             .ProducesProblem(400)
             .ProducesProblem(404);

@@ -146,7 +146,12 @@ internal static class ArticleLinesApi
     }
 
     private static ArticleLineResult Refuse(int line, Problem problem) =>
-        new(line, problem.Status) { Detail = problem.Detail };
+        new(line, problem.Status)
+        {
+            Detail = problem.Detail,
+            Code = problem.Code,
+            Field = problem.Field ?? ProblemFields.FindField(problem.Detail),
+        };
 
     /// <summary>The lines of a body without line breaks. A line that is too long is null.</summary>
     internal static async IAsyncEnumerable<byte[]?> ReadLinesAsync(

@@ -54,6 +54,7 @@ internal static class ArticlesApi
             .ProducesProblem(415)
             .ProducesProblem(422);
         api.MapPut("/articles/{id}", PutAsync)
+            .WithMetadata(ApiParameter.IfNoneMatch)
             .AllowDiskReserve()
             .Accepts<ArticleRequest>("application/json")
             .WithSummary("Replace a stored article as a whole; If-Match rejects the change if a newer version exists")

@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -57,6 +58,23 @@ internal static class ResponseRedactor
                 ),
             _ => outcome,
         };
+
+    /// <summary>
+    /// Keeps an article's words out of the response that is stored for a key without the scope read. The article may
+    /// no longer be public when the request is repeated.
+    /// </summary>
+    public static void RedactReplay(HttpRequest request, ArticleState state)
+    {
+        if (!RequestActor.MayRead(request))
+            Idempotency.ReplayAs(request.HttpContext, state with { Article = HideArticle(state) });
+    }
+
+    /// <summary>The same for a post of a live blog.</summary>
+    public static void RedactReplay(HttpRequest request, LivePost post)
+    {
+        if (!RequestActor.MayRead(request))
+            Idempotency.ReplayAs(request.HttpContext, RedactPost(post, article: null).Value!);
+    }
 
     private static bool IsPublic(ArticleState? state) => state?.State == ArticleStates.Published;
 

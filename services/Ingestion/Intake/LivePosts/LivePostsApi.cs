@@ -132,6 +132,7 @@ internal static class LivePostsApi
         if (!stored.Ok)
             return ResponseRedactor.RedactProblem(request, stored.Problem).ToHttpResult();
 
+        ResponseRedactor.RedactReplay(request, stored.Value);
         return edit.MayCreate && stored.Value.Revision == 1
             ? TypedResults.Created($"/api/articles/{articleId}/posts/{postId}", stored.Value)
             : TypedResults.Ok(stored.Value);

@@ -23,7 +23,7 @@ internal static class DraftPrecondition
     /// <summary>The version that the request names; null if any will do.</summary>
     public static int? Find(HttpRequest request)
     {
-        var tag = request.Headers.IfMatch.ToString().Trim('"');
+        var tag = EntityVersion.Unquote(request.Headers.IfMatch.ToString());
         return int.TryParse(tag, NumberStyles.None, CultureInfo.InvariantCulture, out var version) ? version : null;
     }
 

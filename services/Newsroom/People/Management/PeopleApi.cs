@@ -19,7 +19,7 @@ internal static class PeopleApi
         var api = routes.MapApiGroup("/api/people");
         api.MapGet("", ListAsync)
             .Paged(new HostPaging("people"))
-            .WithMetadata(new PersonLookup("Read the list, and compare the field email."))
+            .WithMetadata(new SingleLookup("Read the list, and compare the field email."))
             .WithSummary("List the people of the newsroom and the open invitations")
             .WithDescription(
                 "People are sorted by e-mail address, and disabled ones are included. Each page has all invitations."

@@ -54,14 +54,21 @@ public static class Idempotency
         group.WrapDescribed(endpoint =>
         {
             var handler = endpoint.RequestDelegate!;
-            if (!Applies([.. endpoint.Metadata]))
-                return handler;
-            return context =>
-                context.Request.Headers.ContainsKey(Header)
-                    ? context
+            var applies = Applies([.. endpoint.Metadata]);
+            return context => context.Request.Headers.ContainsKey(Header) ? RunAsync(context) : handler(context);
+
+            Task RunAsync(HttpContext context)
+            {
+                if (applies && context.Request.Headers[Header] != "")
+                    return context
                         .RequestServices.GetRequiredService<IdempotentRequests>()
-                        .RunAsync(context, identify(context), handler)
-                    : handler(context);
+                        .RunAsync(context, identify(context), handler);
+                // A request that only reads may be repeated anyway.
+                var onlyReads =
+                    HttpMethods.IsGet(context.Request.Method) || endpoint.Metadata.OfType<ReadOnlyPost>().Any();
+                var ignored = onlyReads ? null : UnknownFields.NoteInHeader(context, [Header]);
+                return ignored?.WriteAsync(context) ?? handler(context);
+            }
         });
         return group;
     }
@@ -92,6 +99,13 @@ public static class Idempotency
 
     /// <summary>The same, but null for a request without a key.</summary>
     public static string? FindId(HttpContext context) => context.Features.Get<IdempotencyRecord>()?.CreationId;
+
+    /// <summary>
+    /// Gives the repetitions of this request another body, which leaves out what may be held back later.
+    /// </summary>
+    public static void ReplayAs(HttpContext context, object body) => context.Features.Set(new ReplayBody(body));
+
+    internal sealed record ReplayBody(object Value);
 
     internal sealed record AtMostOnce;
 

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Stores.Documents;
@@ -159,6 +160,9 @@ internal sealed class IdempotentRequests(IdempotencyStore store, TimeProvider ti
         var secret = context.GetEndpoint()!.Metadata.GetMetadata<Idempotency.SecretResponse>();
         if (secret is { Field: null } || body.Length > MaxStoredBytes)
             return new(id, time.Now(), headers, null);
+
+        if (context.Features.Get<Idempotency.ReplayBody>() is { } other)
+            return new(id, time.Now(), headers, JsonSerializer.Serialize(other.Value, JsonDefaults.Options));
 
         var text = Encoding.UTF8.GetString(body);
         if (

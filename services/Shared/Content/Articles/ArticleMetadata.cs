@@ -46,6 +46,21 @@ public static class ArticleMetadata
         }
     }
 
+    /// <summary>The fields whose text is longer than <see cref="Clean"/> keeps it.</summary>
+    internal static IEnumerable<string> ListCutFields(ArticleDraft draft)
+    {
+        (string Field, string? Text, int Length)[] texts =
+        [
+            ("metaTitle", draft.MetaTitle, MaxTitle),
+            ("metaDescription", draft.MetaDescription, MaxDescription),
+            ("sponsoredBy", draft.SponsoredBy, MaxSponsor),
+            ("template", draft.Template, MaxTemplate),
+        ];
+        return texts
+            .Where(one => PlainText.ToLine(one.Text, 2 * one.Length)?.Length > one.Length)
+            .Select(one => one.Field);
+    }
+
     /// <summary>The article with the usable fields of a draft. <paramref name="changes"/> names the others.</summary>
     internal static Article AddTo(Article article, ArticleDraft draft, List<string>? changes)
     {

@@ -202,7 +202,9 @@ public static class ArticleNormalizer
     /// <summary>The fields whose value is ignored, as a whole or in part.</summary>
     public static IEnumerable<string> ListUnusableFields(ArticleDraft draft)
     {
-        foreach (var (field, _) in ArticleMetadata.ListFaults(draft))
+        foreach (var (field, _) in ArticleMetadata.ListFaults(draft).Concat(ListCuts(draft)))
+            yield return field;
+        foreach (var field in ArticleMetadata.ListCutFields(draft))
             yield return field;
         if (PlainText.ToLine(draft.Slug, MaxLine) is { } words && Slug.Create(words, ArticleAddress.SlugLength) is "")
             yield return "slug";
@@ -236,7 +238,10 @@ public static class ArticleNormalizer
                 : null;
     }
 
-    private static IEnumerable<string> DescribeCuts(ArticleDraft draft)
+    private static IEnumerable<string> DescribeCuts(ArticleDraft draft) =>
+        ListCuts(draft).Select(cut => $"{cut.Field}: {cut.Effect}");
+
+    private static IEnumerable<(string Field, string Effect)> ListCuts(ArticleDraft draft)
     {
         (string Field, IReadOnlyList<string?> Texts, int Count, int Length)[] limits =
         [
@@ -249,13 +254,13 @@ public static class ArticleNormalizer
         foreach (var (field, texts, count, length) in limits)
         {
             if (texts.Count > count)
-                yield return $"{field}: kept the first {count} of {texts.Count:N0}.";
+                yield return (field, $"kept the first {count} of {texts.Count:N0}.");
             if (
                 texts
                     .Take(count)
                     .Any(text => text?.Length > length && PlainText.ToLine(text, length + 1)?.Length >= length)
             )
-                yield return $"{field}: cut to {length:N0} characters.";
+                yield return (field, $"cut to {length:N0} characters.");
         }
     }
 

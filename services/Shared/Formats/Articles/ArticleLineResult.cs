@@ -14,6 +14,12 @@ public sealed record ArticleLineResult(int Line, int Status)
     /// <summary>The problem and its remedy; absent if the article is accepted.</summary>
     public string? Detail { get; init; }
 
+    /// <summary>The stable name of the problem, if it has one of its own, such as <c>ignoredInput</c>.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>The path of the field at fault; absent if the problem is not about one.</summary>
+    public string? Field { get; init; }
+
     /// <summary>Fields of the stored article that the line leaves out, and which it empties.</summary>
     public IReadOnlyList<string>? Cleared { get; init; }
 

@@ -51,8 +51,8 @@ public sealed record ArticleRequest
     public string? Standfirst { get; init; }
 
     /// <summary>
-    /// The section as one text (<c>News / Politics</c>) or a list of names, each of at most 80 characters; by default
-    /// News. More than 5 levels are rejected.
+    /// The names of the section and its subsections, each of at most 80 characters; by default News. More than 5 levels
+    /// are rejected. JSON that is written by hand may also give one text, such as <c>News / Politics</c>.
     /// </summary>
     [JsonConverter(typeof(NameListConverter))]
     public IReadOnlyList<string>? Section { get; init; }

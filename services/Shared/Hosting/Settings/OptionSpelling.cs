@@ -46,7 +46,9 @@ internal static class OptionSpelling
         return names
             .Select(name => (Name: name, Edits: CountEdits(typed, Normalize(name))))
             .Where(candidate => candidate.Edits <= maxEdits || BeginAlike(typed, Normalize(candidate.Name)))
+            .Where(candidate => candidate.Name != word)
             .OrderBy(candidate => candidate.Edits)
+            .ThenBy(candidate => candidate.Name.StartsWith('-') != word.StartsWith('-'))
             .Select(candidate => candidate.Name)
             .FirstOrDefault();
     }

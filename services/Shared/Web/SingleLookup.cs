@@ -1,11 +1,11 @@
 namespace Broadsheet.Web;
 
 /// <summary>
-/// Declares a list of people, or of their records. A filter for one person that it does not have is rejected, because
-/// a program would take the first of all entries for that person.
+/// Declares an endpoint that lists people or acts on all entries. A filter for one that it does not have is rejected,
+/// because its sender would take the first of all for that person, or lose them all.
 /// </summary>
-/// <param name="Advice">A sentence that says how to find one person.</param>
-public sealed record PersonLookup(string Advice)
+/// <param name="Advice">A sentence that says how to reach one.</param>
+public sealed record SingleLookup(string Advice)
 {
     // The words with which APIs name a person or a search.
     private static readonly string[] Names =
@@ -39,8 +39,8 @@ public sealed record PersonLookup(string Advice)
             && char.IsLetter(first)
         );
 
-    /// <summary>Whether a parameter such as <c>member_id</c> or <c>filter[name]</c> selects a person.</summary>
-    internal static bool IsByPerson(string name)
+    /// <summary>Whether a parameter such as <c>member_id</c> or <c>filter[name]</c> selects one entry.</summary>
+    internal static bool IsSelector(string name)
     {
         var word = Simplify(name.Split('[')[0]);
         return Names.Any(known => word == known || word == known + "id");
