@@ -162,6 +162,8 @@ public class DistributedSite : TestSite, IScalableSite
     private HostedProgram CreateHostedService(string service)
     {
         var own = new Dictionary<string, string>(settings) { ["Data"] = GetDataFolder(service) };
+        // A hosted service gets its settings as options, and this is only a variable of a process.
+        own.Remove("HOME");
         return new(GetProjectName(service), ports[service], Folder, own, new SiteActivity());
     }
 
