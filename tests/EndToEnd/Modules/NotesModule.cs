@@ -73,7 +73,7 @@ internal sealed class NotesModule(string service)
         api.MapGet("/notes/{id}", async (string id, DocumentCollection<Note> notes) =>
             (await notes.FindAsync(id, default))?.Text ?? "none"
         );
-        api.MapPut("/notes/{id}", WriteAsync).Accepts<NoteRequest>("application/json").Audit("notes.written");
+        api.MapPut("/notes/{id}", WriteAsync).Accepts<NoteText>("application/json").Audit("notes.written");
     }
 
     public override ModuleEraser CreateEraser(IServiceProvider services) =>
@@ -86,12 +86,12 @@ internal sealed class NotesModule(string service)
         TimeProvider time
     )
     {
-        var sent = await RequestBody.ReadJsonAsync<NoteRequest>(request);
+        var sent = await RequestBody.ReadJsonAsync<NoteText>(request);
         await notes.SetAsync(new(id, sent.Value!.Text, sent.Value.MemberId, time.GetUtcNow()), default);
         return Results.Ok(new { By = RequestActor.GetName(request) });
     }
 
-    internal sealed record NoteRequest(string Text, string? MemberId);
+    internal sealed record NoteText(string Text, string? MemberId);
 
     internal sealed record Note(string Id, string Text, string? MemberId, DateTimeOffset Time) : IDocument
     {
