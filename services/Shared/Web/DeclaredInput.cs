@@ -100,17 +100,19 @@ internal sealed class DeclaredInput
         return SingleLookup.IsByEmail(name, value) || (SingleLookup.IsSelector(name) && (value != "" || !isList));
     }
 
-    // Other endpoints take time and dryRun as parameters, so the slip is easy. A number in time only defeats a cache.
-    private static bool HoldsBack(string name, string value) =>
-        name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() switch
+    // Other endpoints take time and dryRun as parameters, so the slip is easy.
+    private static bool HoldsBack(string name, string value)
+    {
+        var isUnset = value.ToLowerInvariant() is "" or "0" or "false" or "now";
+        return name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() switch
         {
-            "time" or "publishat" or "embargountil" or "firstpublished" or "at" => value.Contains(
-                '-',
-                StringComparison.Ordinal
-            ),
-            "dryrun" => value.ToLowerInvariant() is not ("false" or "0"),
+            // A number there only defeats a cache.
+            "time" or "at" => !isUnset && !value.All(char.IsAsciiDigit),
+            "publishat" or "embargountil" or "firstpublished" => !isUnset,
+            "dryrun" => value == "" || !isUnset,
             _ => HidingField.Matches(new(name, JsonSerializer.SerializeToElement(value))),
         };
+    }
 
     // Many clients send {} or null where there is nothing to send. The body is left unread for the handler.
     private static async Task<Dictionary<string, string>> ReadStrayFieldsAsync(HttpRequest request)
