@@ -49,16 +49,9 @@ public static class ArticleMetadata
     /// <summary>The fields whose text is longer than <see cref="Clean"/> keeps it.</summary>
     internal static IEnumerable<string> ListCutFields(ArticleDraft draft)
     {
-        (string Field, string? Text, int Length)[] texts =
-        [
-            ("metaTitle", draft.MetaTitle, MaxTitle),
-            ("metaDescription", draft.MetaDescription, MaxDescription),
-            ("sponsoredBy", draft.SponsoredBy, MaxSponsor),
-            ("template", draft.Template, MaxTemplate),
-        ];
-        return texts
-            .Where(one => PlainText.ToLine(one.Text, 2 * one.Length)?.Length > one.Length)
-            .Select(one => one.Field);
+        var changes = new List<string>();
+        Clean(draft, changes);
+        return changes.Select(ProblemFields.FindField).OfType<string>();
     }
 
     /// <summary>The article with the usable fields of a draft. <paramref name="changes"/> names the others.</summary>
