@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
@@ -14,9 +13,6 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// <summary>The endpoints of drafts. Programs call them with a key, the editor's script with a session.</summary>
 internal static class DraftsApi
 {
-    private const int DefaultShareHours = 72;
-    private const int MaxShareHours = 30 * 24;
-
     private static readonly object[] ListParameters =
     [
         new ApiParameter(
@@ -170,7 +166,7 @@ internal static class DraftsApi
             .WithSummary("Create a share link for the preview, in place of the earlier one")
             .WithDescription(
                 "Anybody who has `shareUrl` can read the preview without signing in. The link lasts "
-                    + $"{DefaultShareHours} hours by default, and ends when the text comes out. A repetition with the "
+                    + $"{NewShare.DefaultHours} hours by default, and ends when the text comes out. A repetition with the "
                     + "same `Idempotency-Key` gets 409 instead of the link."
             )
             .ProducesDraft()
@@ -326,11 +322,11 @@ internal static class DraftsApi
 
     private static Task<IResult> ShareAsync(string id, HttpRequest request, DraftWorkflow workflow, UiText text) =>
         JsonBody.HandleAsync<NewShare>(request, async sent =>
-            sent.Hours is > 0 and <= MaxShareHours
+            sent.Hours is > 0 and <= NewShare.MaxHours
                 ? ToResponse(
                     await workflow.ShareAsync(id, TimeSpan.FromHours(sent.Hours), request.HttpContext.RequestAborted)
                 )
-                : new Problem(text["draft.error.hours", MaxShareHours]).ToResult()
+                : new Problem(text["draft.error.hours", NewShare.MaxHours]).ToResult()
         );
 
     private static async Task<IResult> CheckAsync(
@@ -353,55 +349,4 @@ internal static class DraftsApi
 
     private static IResult ToResponse(Result<Draft> draft) =>
         draft.Then<DraftReport>(found => DraftReport.Create(found)).ToResult();
-
-    /// <summary>One page of drafts.</summary>
-    /// <param name="Drafts">The drafts, without their content and comments.</param>
-    /// <param name="Next">The value of <c>after</c> for the next page; absent on the last one.</param>
-    internal sealed record DraftList(IReadOnlyList<DraftReport> Drafts, string? Next);
-
-    /// <summary>The content of a new draft, or the article or page whose draft is opened.</summary>
-    /// <param name="Article">The content of a new article. It is checked when the draft is published.</param>
-    /// <param name="ArticleId">In place of <c>article</c>: a stored article, or an item in review.</param>
-    /// <param name="PageId">In place of <c>article</c>: an existing static page.</param>
-    /// <param name="TranslateTo">With <c>articleId</c>: opens its translation into the language of an edition.</param>
-    /// <param name="IsPage">
-    /// With <c>article</c>: makes a static page from headline, standfirst, body, pictures and language. The slug is
-    /// its path.
-    /// </param>
-    /// <param name="IsQuickFix">With <c>articleId</c>: a draft of the live text, beside the shared draft.</param>
-    [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    internal sealed record NewDraft(
-        JsonObject? Article,
-        string? ArticleId,
-        string? PageId,
-        string? TranslateTo,
-        bool IsPage = false,
-        bool IsQuickFix = false
-    );
-
-    /// <summary>A step in a draft's review. A field that is left out stays as it is.</summary>
-    /// <param name="State">Any but <c>Published</c>. <c>Draft</c> also takes it out of the bin.</param>
-    /// <param name="AssigneeId">The person whose turn it is, from <c>/api/people</c>; empty for nobody.</param>
-    /// <param name="StopsSchedule">
-    /// With <c>Binned</c> or <c>Returned</c>: also takes the text off the schedule. Otherwise it still comes out.
-    /// </param>
-    [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    internal sealed record DraftChange(DraftState? State, string? AssigneeId, bool? StopsSchedule);
-
-    /// <summary>A remark for colleagues, which readers never see.</summary>
-    /// <param name="Id">Your own id of up to 64 characters. Sending it again adds nothing.</param>
-    /// <param name="Text">Plain text of 1 to 10,000 characters.</param>
-    /// <param name="Quote">The passage of the draft that is meant.</param>
-    /// <param name="Parent">Id of the comment to reply to, which must not be a reply itself.</param>
-    internal sealed record NewComment(string? Id, string? Text, string? Quote, string? Parent);
-
-    /// <summary>The new state of a comment on a draft.</summary>
-    /// <param name="IsResolved">True marks it as dealt with, and false opens it again.</param>
-    internal sealed record Resolution([property: JsonRequired] bool IsResolved);
-
-    /// <summary>The terms of a share link.</summary>
-    /// <param name="Hours">
-    /// Its lifetime, up to <see cref="MaxShareHours"/>; by default <see cref="DefaultShareHours"/>.
-    /// </param>
-    internal sealed record NewShare(double Hours = DefaultShareHours);
 }
