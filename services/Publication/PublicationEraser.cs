@@ -3,6 +3,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Library;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
 
 namespace Broadsheet.Publication;
 

@@ -1,4 +1,4 @@
-using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 
 namespace Broadsheet.Webhooks;

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using static Broadsheet.Webhooks.MessageSubject;
 
 namespace Broadsheet.Webhooks;

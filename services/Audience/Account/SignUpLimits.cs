@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;

@@ -3,6 +3,7 @@ using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
+using Broadsheet.Hosting;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;

@@ -1,4 +1,4 @@
-using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 
 namespace Broadsheet.Audience.Readers;
 

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Comments;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;

@@ -1,4 +1,4 @@
-using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Exports;

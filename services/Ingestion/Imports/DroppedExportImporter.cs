@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
+using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;

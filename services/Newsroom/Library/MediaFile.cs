@@ -1,4 +1,4 @@
-using Broadsheet.Contracts;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Newsroom.Drafts;
 
 namespace Broadsheet.Newsroom.Library;

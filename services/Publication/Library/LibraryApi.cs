@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Publication.Library;

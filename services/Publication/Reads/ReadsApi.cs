@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Api;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;

@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;

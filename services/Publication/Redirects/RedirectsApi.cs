@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
 using Broadsheet.Site;

@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;

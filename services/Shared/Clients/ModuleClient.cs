@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;

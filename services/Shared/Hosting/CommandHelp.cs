@@ -1,4 +1,3 @@
-using Broadsheet.Contracts;
 using Broadsheet.Hosting.Settings;
 
 namespace Broadsheet.Hosting;

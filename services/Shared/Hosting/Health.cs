@@ -1,4 +1,3 @@
-using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Builder;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
-using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Concurrency;
 using Microsoft.Data.Sqlite;

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Storage.LivePosts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Storage.Articles;
 

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Text;
 
 namespace Broadsheet.Storage.Articles;
 

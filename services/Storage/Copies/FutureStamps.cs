@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Storage.Articles;
 
 namespace Broadsheet.Storage.Copies;

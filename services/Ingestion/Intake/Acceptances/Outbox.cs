@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;

@@ -1,4 +1,3 @@
-using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Intake;

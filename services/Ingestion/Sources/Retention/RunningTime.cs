@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Sources.Retention;

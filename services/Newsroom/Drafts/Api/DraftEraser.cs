@@ -3,6 +3,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
+using Broadsheet.Text;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
 

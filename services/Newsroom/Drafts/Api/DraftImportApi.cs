@@ -1,4 +1,4 @@
-using Broadsheet.Contracts;
+using Broadsheet.Clients.Newsroom;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Stores.Documents;
 

@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Clients.Ingestion;

@@ -1,4 +1,5 @@
 using System.Net;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;

@@ -1,5 +1,3 @@
-using Broadsheet.Contracts;
-
 namespace Broadsheet.Hosting.Backup;
 
 /// <summary>

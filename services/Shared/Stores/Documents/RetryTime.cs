@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Broadsheet.Contracts;
 
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Text;
 
 /// <summary>Finds the articles and media that a text refers to. Their URLs have their ids, on any domain.</summary>
 public static partial class ArticleMentions

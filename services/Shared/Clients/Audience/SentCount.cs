@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Audience;
 
 /// <summary>The messages that have left the site with an article, or may have. No kill can call them back.</summary>
 /// <param name="Mails">Number of newsletter mails with the article.</param>

@@ -1,4 +1,6 @@
-namespace Broadsheet.Contracts;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>The reads of the site's articles, or of one, in some days. A read is a request for a page.</summary>
 /// <param name="TimeZone">The publication's time zone, in which days begin.</param>

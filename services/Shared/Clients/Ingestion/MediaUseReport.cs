@@ -1,4 +1,6 @@
-namespace Broadsheet.Contracts;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>The places where a picture is used.</summary>
 /// <param name="Articles">Articles, the newest first.</param>

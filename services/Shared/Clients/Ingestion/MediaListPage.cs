@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A page of the media library.</summary>
 /// <param name="Items">The files, the newest first.</param>

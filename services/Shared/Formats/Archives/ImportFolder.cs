@@ -1,6 +1,7 @@
 using System.Text;
+using Broadsheet.Contracts;
 
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Formats.Archives;
 
 /// <summary>Finds the media files of an import in a copy of the old site's folder, at any depth.</summary>
 public sealed class ImportFolder

@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A rule of the redirect table, as the API gives it.</summary>
 /// <param name="Id">Names it in the API. It changes with <paramref name="From"/>.</param>

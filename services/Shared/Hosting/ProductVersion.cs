@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Hosting;
 
 /// <summary>The version of Broadsheet. It is set in <c>Directory.Build.props</c>, for all processes.</summary>
 public static class ProductVersion

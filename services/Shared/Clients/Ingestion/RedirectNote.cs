@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A remark on one rule of an imported file.</summary>
 /// <param name="Row">The rule's position in the file, from 1.</param>

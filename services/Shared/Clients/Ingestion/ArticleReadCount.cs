@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>An article and the number of its reads.</summary>
 /// <param name="Id">Names the article in <c>/api/articles/{id}</c>.</param>

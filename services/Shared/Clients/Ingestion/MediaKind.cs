@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
 
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>Kinds of files in the media library.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<MediaKind>))]

@@ -1,4 +1,6 @@
-namespace Broadsheet.Contracts;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A picture, video, sound file or document in the media library. All texts are plain.</summary>
 public sealed record MediaItem : IRedactable

@@ -1,4 +1,6 @@
-namespace Broadsheet.Contracts;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Newsroom;
 
 /// <summary>A draft from an archive, which Ingestion sends to Newsroom. A repetition changes nothing.</summary>
 /// <param name="Id">Id of the draft.</param>

@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>All static pages, in the order of the footer.</summary>
 /// <param name="Pages">The Markdown files, then the pages that editors keep.</param>

@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Hosting;
 
 /// <summary>Recognises times that were stored while the clock was ahead. They must not outrank a new act.</summary>
 public static class StoredTimes

@@ -1,4 +1,6 @@
-namespace Broadsheet.Contracts;
+using Broadsheet.Contracts;
+
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A static page, as the API gives it. Lists leave out its body and pictures.</summary>
 public sealed record StaticPageReport : IRedactable

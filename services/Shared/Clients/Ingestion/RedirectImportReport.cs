@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>The outcome of an import of redirects.</summary>
 public sealed record RedirectImportReport

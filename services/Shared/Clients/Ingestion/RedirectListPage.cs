@@ -1,4 +1,4 @@
-namespace Broadsheet.Contracts;
+namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A page of the redirect table.</summary>
 /// <param name="Redirects">The rules on this page: 50 by default, and at most 500 with <c>limit</c>.</param>
