@@ -9,6 +9,7 @@ using Broadsheet.Newsroom;
 using Broadsheet.Rendering;
 using Broadsheet.Search;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Storage;
 using Broadsheet.Stores;
 using Broadsheet.Transcoder;

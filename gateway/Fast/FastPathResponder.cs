@@ -7,7 +7,7 @@ using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Routing;
 using Broadsheet.Gateway.Tls;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Gateway.Fast;
 

@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Microsoft.AspNetCore.Http.Extensions;
 
 namespace Broadsheet.Gateway.Hosts;

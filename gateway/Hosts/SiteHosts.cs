@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Gateway.Hosts;

@@ -4,6 +4,7 @@ using System.Threading.RateLimiting;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Newsletters;
 
 namespace Broadsheet.Gateway.Responses;

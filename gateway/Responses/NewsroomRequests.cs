@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Gateway.Responses;
 

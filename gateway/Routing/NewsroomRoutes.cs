@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 using Yarp.ReverseProxy.Transforms;
 

@@ -7,6 +7,7 @@ using Broadsheet.Gateway.Members;
 using Broadsheet.Gateway.Reads;
 using Broadsheet.Gateway.Responses;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Options;
 using Yarp.ReverseProxy.Transforms;

@@ -2,7 +2,7 @@ using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Gateway.Limits;
 using Broadsheet.Gateway.Responses;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Gateway.Routing;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Publication;
 

@@ -19,7 +19,7 @@ using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
 using Broadsheet.Rendering.Themes;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using MassTransit;

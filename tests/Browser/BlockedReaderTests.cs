@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Microsoft.Playwright;
 using Xunit;

@@ -5,6 +5,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Tests.Unit.Rendering;
 using Microsoft.Playwright;
 using Xunit;

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 

@@ -2,7 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Text;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;

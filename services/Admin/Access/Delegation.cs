@@ -1,6 +1,6 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
 namespace Broadsheet.Admin.Access;

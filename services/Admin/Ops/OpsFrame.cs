@@ -3,7 +3,7 @@ using System.Text;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 
 namespace Broadsheet.Admin.Ops;
 

@@ -1,7 +1,7 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using MassTransit;
 
 namespace Broadsheet.Admin.Removals;

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Admin.Samples;
 

@@ -4,6 +4,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Legal;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;

@@ -2,8 +2,8 @@ using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
 using Broadsheet.Mail;
-using Broadsheet.Site;
 using Broadsheet.Site.Comments;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Audience.Comments;

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Comments;

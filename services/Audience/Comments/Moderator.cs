@@ -2,6 +2,7 @@ using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

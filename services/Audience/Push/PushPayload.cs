@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 
 namespace Broadsheet.Audience.Push;
 

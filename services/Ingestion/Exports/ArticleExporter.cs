@@ -2,6 +2,9 @@ using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Ingestion.Exports;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Imports;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 
 namespace Broadsheet.Ingestion.Exports;
 

@@ -6,6 +6,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Ingestion.Exports;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Ingestion.Exports;
 

@@ -1,4 +1,5 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Ingestion.Exports;
 

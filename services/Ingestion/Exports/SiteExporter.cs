@@ -11,6 +11,8 @@ using Broadsheet.Publication.Pages;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Exports;

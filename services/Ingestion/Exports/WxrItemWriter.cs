@@ -1,5 +1,5 @@
 using Broadsheet.Clients.Comments;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Ingestion.Exports;
 

@@ -1,5 +1,7 @@
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Ingestion.Exports;
 

@@ -3,7 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Comments;
 using Broadsheet.Hosting.People;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Imports;

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

@@ -9,6 +9,8 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

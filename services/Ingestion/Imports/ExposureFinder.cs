@@ -3,7 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Imports;

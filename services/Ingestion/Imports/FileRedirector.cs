@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Publication;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Imports;

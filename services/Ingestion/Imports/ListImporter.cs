@@ -7,6 +7,7 @@ using Broadsheet.Publication.Pages;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Publication.Terms;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

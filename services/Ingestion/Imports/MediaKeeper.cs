@@ -4,7 +4,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 

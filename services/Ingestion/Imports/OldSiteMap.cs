@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Imports;

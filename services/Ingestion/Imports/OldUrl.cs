@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Publication.Redirects;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Ingestion.Imports;
 

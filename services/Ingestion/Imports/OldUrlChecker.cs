@@ -1,7 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Publication.Redirects;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Ingestion.Imports;
 

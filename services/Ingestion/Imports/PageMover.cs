@@ -1,7 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Publication;
 using Broadsheet.Publication.Pages;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Imports;

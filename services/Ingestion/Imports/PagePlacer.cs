@@ -4,6 +4,8 @@ using Broadsheet.Publication;
 using Broadsheet.Publication.Pages;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

@@ -11,7 +11,7 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Ingestion.Intake.LivePosts;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Web;
 
 namespace Broadsheet.Newsroom.Access;

@@ -1,5 +1,8 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Articles;

@@ -7,8 +7,8 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
-using Broadsheet.Site;
 using Broadsheet.Site.Comments;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Newsroom.Comments;
 

@@ -4,7 +4,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.StaticPages;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Desk;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;

@@ -4,7 +4,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Api;
 using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Newsroom.Drafts.Publishing;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Web;
 using Microsoft.Extensions.DependencyInjection.Extensions;

@@ -1,5 +1,5 @@
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
 namespace Broadsheet.Newsroom.Drafts;

@@ -6,6 +6,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

@@ -2,6 +2,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Mail.Outbox;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Drafts;

@@ -1,6 +1,6 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Guard;
 

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 

@@ -3,7 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Newsroom.History;
 

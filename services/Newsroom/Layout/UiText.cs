@@ -3,6 +3,7 @@ using System.Text.Json;
 using Broadsheet.Localization;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Members;
 using Microsoft.Extensions.Options;
 

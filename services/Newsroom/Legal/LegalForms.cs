@@ -5,7 +5,9 @@ using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Legal;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Legal;

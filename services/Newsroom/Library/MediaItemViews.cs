@@ -1,6 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Newsroom.Library;
 

@@ -9,8 +9,9 @@ using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.Settings;
-using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Newsletters;
 

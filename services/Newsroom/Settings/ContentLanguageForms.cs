@@ -7,6 +7,7 @@ using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

@@ -2,8 +2,8 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.People;
-using Broadsheet.Site;
 using Broadsheet.Site.Design;
+using Broadsheet.Site.Settings;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Newsroom.Settings;

@@ -5,6 +5,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 
 namespace Broadsheet.Newsroom.Settings;
 

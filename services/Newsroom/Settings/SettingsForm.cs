@@ -4,8 +4,9 @@ using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
-using Broadsheet.Site;
-using LinkOptions = Broadsheet.Site.LinkOptions;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
+using LinkOptions = Broadsheet.Site.Settings.LinkOptions;
 
 namespace Broadsheet.Newsroom.Settings;
 

@@ -5,7 +5,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Newsroom.Settings;
 

@@ -6,8 +6,8 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
-using Broadsheet.Site;
 using Broadsheet.Site.Social;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Newsroom.Social;
 

@@ -3,8 +3,8 @@ using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Publication.Settings;
-using Broadsheet.Site;
 using Broadsheet.Site.Design;
+using Broadsheet.Site.Settings;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Publication.Design;

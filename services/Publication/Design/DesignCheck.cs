@@ -1,7 +1,7 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Publication.Settings;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Publication.Design;

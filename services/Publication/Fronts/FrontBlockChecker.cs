@@ -1,6 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -3,8 +3,9 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
 namespace Broadsheet.Publication.Fronts;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

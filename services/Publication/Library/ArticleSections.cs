@@ -1,6 +1,6 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Publication.Library;
 

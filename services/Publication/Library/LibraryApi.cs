@@ -6,6 +6,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;

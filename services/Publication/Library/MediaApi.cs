@@ -4,7 +4,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Publication.Library;

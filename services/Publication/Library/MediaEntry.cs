@@ -1,7 +1,8 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 

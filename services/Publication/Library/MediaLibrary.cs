@@ -5,7 +5,10 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Settings;
 using Broadsheet.Site.Sponsors;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Text;
 
 namespace Broadsheet.Publication.Library;

@@ -3,7 +3,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

@@ -3,7 +3,7 @@ using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 
 namespace Broadsheet.Publication.Mirrors;
 

@@ -5,6 +5,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -2,6 +2,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Publication.Pages;

@@ -1,5 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Pages;
 

@@ -4,6 +4,8 @@ using Broadsheet.Hosting;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Site.Legal;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Publication.Pages;

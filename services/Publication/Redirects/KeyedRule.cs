@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Redirects;
 

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Redirects;
 

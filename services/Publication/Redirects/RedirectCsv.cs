@@ -1,6 +1,6 @@
 using System.Globalization;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.VisualBasic.FileIO;
 

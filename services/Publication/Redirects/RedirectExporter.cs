@@ -2,6 +2,8 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Redirects;
 

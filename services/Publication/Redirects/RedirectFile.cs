@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives.Ghost;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 
 namespace Broadsheet.Publication.Redirects;

@@ -2,6 +2,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Redirects;
 

@@ -3,8 +3,8 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Redirects;
 

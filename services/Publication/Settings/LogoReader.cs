@@ -3,7 +3,7 @@ using System.Xml;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Imaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using NetVips;
 using Raster = NetVips.Image;
 

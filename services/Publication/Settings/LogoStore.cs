@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Settings;

@@ -1,8 +1,8 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
 using Broadsheet.Site.Members;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Publication.Settings;
 

@@ -6,6 +6,7 @@ using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Settings;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Publication.Design;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Settings;

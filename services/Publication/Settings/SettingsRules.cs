@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Publication.Settings;
 

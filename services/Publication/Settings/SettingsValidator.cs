@@ -1,8 +1,11 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Design;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Publication.Settings;
 
@@ -143,7 +146,7 @@ internal static class SettingsValidator
             ? new Problem("give the id of a picture.")
             : CheckLanguage(logo.Key) ?? CheckText(logo.Value, MaxName);
 
-    private static Problem? CheckLink(Site.LinkOptions link) =>
+    private static Problem? CheckLink(Site.Settings.LinkOptions link) =>
         CheckText(link.Address, MaxText)?.At("address")
         ?? link.FindProblem()
         ?? CheckName(link.Name)?.At("name")

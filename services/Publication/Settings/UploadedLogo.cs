@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Settings;

@@ -6,6 +6,8 @@ using Broadsheet.Publication.Reads;
 using Broadsheet.Publication.Terms;
 using Broadsheet.Site;
 using Broadsheet.Site.Sponsors;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -1,7 +1,7 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
 namespace Broadsheet.Publication.Terms;

@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Publication.Terms;
 

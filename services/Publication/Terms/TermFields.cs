@@ -2,6 +2,8 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
 namespace Broadsheet.Publication.Terms;

@@ -1,6 +1,7 @@
 using Broadsheet.Formats.Text;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Terms;

@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Publication.Terms;
 

@@ -1,6 +1,6 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using NetVips;
 
 namespace Broadsheet.Publication.Terms;

@@ -3,7 +3,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Terms;

@@ -1,5 +1,5 @@
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Rendering.Branding;
 

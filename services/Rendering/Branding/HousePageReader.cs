@@ -4,7 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Markdig;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Rendering.Branding;
 

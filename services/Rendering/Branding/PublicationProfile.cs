@@ -7,6 +7,11 @@ using Broadsheet.Localization;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Design;
+using Broadsheet.Site.Languages;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Web;
 
 namespace Broadsheet.Rendering.Branding;

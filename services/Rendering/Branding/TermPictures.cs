@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Rendering.Branding;
 

@@ -7,6 +7,7 @@ using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
 using Broadsheet.Site.Members;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Rendering.Comments;
 

@@ -4,8 +4,9 @@ using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Fronts;
 

@@ -2,8 +2,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Rendering.Fronts;
 

@@ -2,8 +2,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Fronts;
 

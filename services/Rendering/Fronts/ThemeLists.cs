@@ -3,8 +3,8 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Terms;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Fronts;

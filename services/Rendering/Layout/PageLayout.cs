@@ -1,6 +1,7 @@
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Templates;
-using Broadsheet.Site;
+using Broadsheet.Site.Languages;
+using Broadsheet.Site.Settings;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;

@@ -4,9 +4,9 @@ using Broadsheet.Rendering.Legal;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Urls;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
@@ -118,7 +118,7 @@ internal static class SiteView
     }
 
     private static IEnumerable<LinkModel> ListLinks(
-        IEnumerable<Site.LinkOptions> links,
+        IEnumerable<Site.Settings.LinkOptions> links,
         Edition edition,
         string relation = "external noopener"
     ) =>

@@ -5,6 +5,7 @@ using Broadsheet.Site;
 using Broadsheet.Site.Legal;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Rendering.Legal;
 

@@ -4,8 +4,8 @@ using Broadsheet.Rendering.Legal;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text.Html;
 
 namespace Broadsheet.Rendering.Newsletters;

@@ -6,6 +6,8 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Newsletters;

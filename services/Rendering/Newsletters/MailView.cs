@@ -5,8 +5,10 @@ using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Design;
 using Broadsheet.Site.Legal;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Site.Sponsors;
 
 namespace Broadsheet.Rendering.Newsletters;

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Newsletters;
 

@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Pages;
 

@@ -5,7 +5,9 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Site.Sponsors;
+using Broadsheet.Site.Terms;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 

@@ -7,7 +7,8 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using MongoDB.Driver;
 
 namespace Broadsheet.Rendering.Pages;

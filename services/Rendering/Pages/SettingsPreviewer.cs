@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Options;
 

@@ -7,7 +7,10 @@ using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Settings;
 using Broadsheet.Site.Sponsors;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;

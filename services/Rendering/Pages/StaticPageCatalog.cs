@@ -4,6 +4,8 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Settings;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;

@@ -2,7 +2,8 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.ReadModel;
 

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.ReadModel;

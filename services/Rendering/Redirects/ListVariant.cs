@@ -1,5 +1,5 @@
 using Broadsheet.Rendering.Syndication;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Redirects;
 

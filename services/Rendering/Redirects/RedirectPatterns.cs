@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Pages;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Redirects;
 

@@ -5,6 +5,7 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Site.Social;
 using Microsoft.Extensions.Options;
 

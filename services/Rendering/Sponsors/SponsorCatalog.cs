@@ -2,7 +2,9 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Site.Sponsors;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Sponsors;

@@ -2,7 +2,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Site.Sponsors;
 
 namespace Broadsheet.Rendering.Sponsors;

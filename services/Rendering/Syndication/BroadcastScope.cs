@@ -1,5 +1,6 @@
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Rendering.Syndication;
 

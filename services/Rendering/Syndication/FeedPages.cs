@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Syndication;

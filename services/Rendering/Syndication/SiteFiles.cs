@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 
 namespace Broadsheet.Rendering.Syndication;
 

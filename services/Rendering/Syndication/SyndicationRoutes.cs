@@ -3,6 +3,7 @@ using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Syndication.Tv;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Syndication;

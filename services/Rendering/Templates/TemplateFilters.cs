@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Views;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Themes;
 using Fluid;
 using Fluid.Filters;

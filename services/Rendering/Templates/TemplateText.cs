@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Broadsheet.Localization;
 using Broadsheet.Rendering.Layout;
-using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Fluid.Values;
 
 namespace Broadsheet.Rendering.Templates;

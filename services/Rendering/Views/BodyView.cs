@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 
 namespace Broadsheet.Rendering.Views;
 

@@ -2,6 +2,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Rendering.Views;
 

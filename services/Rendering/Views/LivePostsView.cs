@@ -7,6 +7,7 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.Views;
 

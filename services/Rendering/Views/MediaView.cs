@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Templates;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Rendering.Views;
 

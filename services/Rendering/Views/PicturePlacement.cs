@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Rendering.Views;
 

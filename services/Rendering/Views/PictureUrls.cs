@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Rendering.Views;
 

@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Templates;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Rendering.Views;
 

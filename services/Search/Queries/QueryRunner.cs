@@ -1,7 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Search.Engines;
 using Broadsheet.Search.Indexing;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Lucene.Net.Search;
 using Term = Lucene.Net.Index.Term;
 

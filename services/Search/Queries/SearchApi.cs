@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Search.Engines;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;

@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Mail;
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Social.Networks;
 using Broadsheet.Stores.Documents;
 

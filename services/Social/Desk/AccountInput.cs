@@ -1,6 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;
 

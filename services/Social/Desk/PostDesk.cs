@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;
 using Broadsheet.Social.Posts;

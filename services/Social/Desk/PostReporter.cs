@@ -3,6 +3,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Posts;
 using Microsoft.Extensions.Options;

@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Posts;
 

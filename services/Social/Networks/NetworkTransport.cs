@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Fetching;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Senders;
 
 namespace Broadsheet.Social.Networks;

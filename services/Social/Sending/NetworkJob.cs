@@ -1,3 +1,4 @@
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;

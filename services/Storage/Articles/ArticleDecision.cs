@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.Copies;
 using static Broadsheet.Storage.Articles.ArticleCommand;
 

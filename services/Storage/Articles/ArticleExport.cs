@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.LivePosts;
 using Microsoft.Extensions.Options;
 

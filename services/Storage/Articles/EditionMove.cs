@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Storage.Articles;
 

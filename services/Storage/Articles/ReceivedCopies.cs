@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Storage.Copies;
 
 namespace Broadsheet.Storage.Articles;

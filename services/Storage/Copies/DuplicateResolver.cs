@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.Articles;
 using Microsoft.Extensions.Options;
 

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Storage.Media;
 

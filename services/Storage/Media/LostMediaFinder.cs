@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Site.Sponsors;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
 using Microsoft.AspNetCore.Http.HttpResults;

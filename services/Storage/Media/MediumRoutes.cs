@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
 using Broadsheet.Storage.Recordings.Conversions;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage.Articles;
 using MassTransit;
 

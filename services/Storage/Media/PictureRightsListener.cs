@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using MassTransit;
 
 namespace Broadsheet.Storage.Media;

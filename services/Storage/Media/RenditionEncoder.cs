@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Imaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using NetVips;
 
 namespace Broadsheet.Storage.Media;

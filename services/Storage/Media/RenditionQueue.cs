@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 
 namespace Broadsheet.Storage.Media;
 

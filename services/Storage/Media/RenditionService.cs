@@ -5,7 +5,7 @@ using System.Threading.RateLimiting;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Concurrency;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Media;

@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Media;
 using Broadsheet.Storage.Recordings.Conversions;

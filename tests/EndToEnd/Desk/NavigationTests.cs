@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Shapes;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Paywalls;

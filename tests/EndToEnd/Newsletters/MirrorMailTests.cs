@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd.Newsletters;

@@ -15,6 +15,7 @@ using Broadsheet.Search;
 using Broadsheet.Search.Indexing;
 using Broadsheet.Search.Queries;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Copies;

@@ -7,6 +7,7 @@ using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using MassTransit;
 using MassTransit.Testing;
 using Microsoft.AspNetCore.Builder;

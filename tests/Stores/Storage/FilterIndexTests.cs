@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Backup;
 using Microsoft.AspNetCore.Http;

@@ -2,7 +2,7 @@ using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Publication.Library;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Copies;

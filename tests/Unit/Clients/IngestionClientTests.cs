@@ -2,7 +2,7 @@ using System.Net;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Clients;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Search.Language;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Tests.Unit.Rules;
 using Broadsheet.Text;
 using Xunit;

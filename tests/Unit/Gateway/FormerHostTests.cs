@@ -1,5 +1,5 @@
 using Broadsheet.Gateway.Hosts;
-using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 

@@ -1,4 +1,5 @@
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Microsoft.Extensions.Configuration;
 using Xunit;
 

@@ -4,6 +4,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Storage.Articles;
 using Xunit;
 

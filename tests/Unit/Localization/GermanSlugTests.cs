@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Localization;

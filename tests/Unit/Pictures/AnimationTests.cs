@@ -1,7 +1,7 @@
 using System.Text;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage.Media;
 using NetVips;
 using Xunit;

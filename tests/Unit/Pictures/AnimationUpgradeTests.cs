@@ -3,7 +3,7 @@ using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Xunit;

@@ -1,6 +1,7 @@
 using Broadsheet.Gateway.Hosts;
 using Broadsheet.Publication.Mirrors;
 using Broadsheet.Site;
+using Broadsheet.Site.Addresses;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
 using Xunit;

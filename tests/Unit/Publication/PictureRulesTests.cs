@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Tests.Unit.Rendering;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;

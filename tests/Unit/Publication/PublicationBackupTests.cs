@@ -1,5 +1,5 @@
 using Broadsheet.Publication;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Microsoft.Extensions.Configuration;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Broadsheet.Publication.Redirects;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Publication;

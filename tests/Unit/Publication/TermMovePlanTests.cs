@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Publication.Terms;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Tests.Unit.Formats;
 using Broadsheet.Tests.Unit.Rendering;

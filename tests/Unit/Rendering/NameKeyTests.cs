@@ -1,5 +1,6 @@
 using System.Text;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

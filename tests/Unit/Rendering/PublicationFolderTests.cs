@@ -1,6 +1,7 @@
 using System.Text;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

@@ -7,6 +7,7 @@ using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 using Microsoft.Extensions.Configuration;
 using Xunit;
 

@@ -2,6 +2,8 @@ using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Site;
+using Broadsheet.Site.Settings;
+using Broadsheet.Site.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

@@ -2,6 +2,8 @@ using Broadsheet.Publication.Terms;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rendering;

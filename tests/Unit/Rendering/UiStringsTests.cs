@@ -1,6 +1,7 @@
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Web;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Tests.Unit.Rendering;
 using Microsoft.AspNetCore.Http;

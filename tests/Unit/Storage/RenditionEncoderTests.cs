@@ -1,7 +1,7 @@
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage.Media;
 using Broadsheet.Tests.Unit.Pictures;
 using NetVips;

@@ -10,6 +10,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Publication.Library;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.Media;

@@ -7,6 +7,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake.Api;

@@ -6,7 +6,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Publication.Redirects;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Intake.Api;

@@ -8,6 +8,8 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -5,6 +5,7 @@ using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;

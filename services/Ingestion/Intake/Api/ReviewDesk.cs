@@ -2,7 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
 

@@ -2,6 +2,7 @@ using Broadsheet.Admin.Processes;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Members;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

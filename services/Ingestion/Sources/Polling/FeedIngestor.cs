@@ -11,6 +11,7 @@ using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 using Microsoft.Extensions.Options;

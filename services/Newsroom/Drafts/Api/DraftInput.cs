@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;

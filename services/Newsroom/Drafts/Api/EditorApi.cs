@@ -6,6 +6,7 @@ using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 using Broadsheet.Web;

@@ -6,6 +6,8 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
 

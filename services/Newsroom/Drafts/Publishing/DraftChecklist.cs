@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 

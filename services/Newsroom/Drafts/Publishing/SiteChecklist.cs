@@ -9,6 +9,7 @@ using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Library;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Text;
 using Microsoft.Extensions.Options;
 

@@ -3,6 +3,7 @@ using Broadsheet.Mail;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Links;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Mail.Sending;

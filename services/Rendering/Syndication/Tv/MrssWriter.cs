@@ -1,5 +1,5 @@
 using System.Xml;
-using Broadsheet.Site;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Rendering.Syndication.Tv;
 

@@ -1,7 +1,8 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Syndication.Tv;

@@ -5,6 +5,7 @@ using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using static Broadsheet.Rendering.Themes.Checks.SampleContent;
 
 namespace Broadsheet.Rendering.Themes.Checks;

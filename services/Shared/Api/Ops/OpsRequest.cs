@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Localization;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 using Microsoft.AspNetCore.Http.Features;

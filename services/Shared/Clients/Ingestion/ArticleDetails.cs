@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Clients.Ingestion;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Broadsheet.Clients.Ingestion;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Localization;
-using Broadsheet.Site;
 using Broadsheet.Site.Design;
+using Broadsheet.Site.Settings;
 using Broadsheet.Themes;
 using Microsoft.AspNetCore.Http;
 

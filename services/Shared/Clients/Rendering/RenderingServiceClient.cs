@@ -1,12 +1,14 @@
 using System.Net;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Site;
 using Broadsheet.Site.Comments;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Settings;
 using Broadsheet.Site.Social;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Clients.Rendering;

@@ -2,7 +2,7 @@ using System.Net;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
-using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Clients.Storage;
 

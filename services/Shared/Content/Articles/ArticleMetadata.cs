@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Text;
 
 namespace Broadsheet.Content.Articles;

@@ -1,7 +1,9 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 

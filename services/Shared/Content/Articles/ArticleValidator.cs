@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Broadsheet.Text;
 using static Broadsheet.Content.Articles.ArticleNormalizer;
 

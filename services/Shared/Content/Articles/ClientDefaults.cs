@@ -1,5 +1,6 @@
 using Broadsheet.Formats.Articles;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
 namespace Broadsheet.Content.Articles;

@@ -4,6 +4,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Content.Pictures;

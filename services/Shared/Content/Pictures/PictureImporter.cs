@@ -3,7 +3,7 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Hosting.Concurrency;
-using Broadsheet.Site;
+using Broadsheet.Site.Pictures;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Options;
 

@@ -1,3 +1,5 @@
+using Broadsheet.Site.Languages;
+
 namespace Broadsheet.Site.Comments;
 
 /// <summary>Finds the words of notices.</summary>

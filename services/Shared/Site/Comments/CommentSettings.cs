@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 

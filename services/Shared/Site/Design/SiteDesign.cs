@@ -1,3 +1,5 @@
+using Broadsheet.Site.Settings;
+
 namespace Broadsheet.Site.Design;
 
 /// <summary>The settings that cannot come from the configuration. Most of them refer to uploads.</summary>

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Site.Fronts;
 

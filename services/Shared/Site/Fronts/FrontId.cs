@@ -1,3 +1,6 @@
+using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
+
 namespace Broadsheet.Site.Fronts;
 
 /// <summary>

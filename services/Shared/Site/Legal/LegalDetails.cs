@@ -1,3 +1,5 @@
+using Broadsheet.Site.Settings;
+
 namespace Broadsheet.Site.Legal;
 
 /// <summary>The legal pages of one edition. Each is the id of a static page, a path or an HTTPS URL.</summary>

@@ -1,3 +1,5 @@
+using Broadsheet.Site.Languages;
+
 namespace Broadsheet.Site.Legal;
 
 /// <summary>A legal page that readers can open.</summary>

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Site.Legal;
 

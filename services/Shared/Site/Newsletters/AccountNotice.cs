@@ -1,3 +1,5 @@
+using Broadsheet.Site.Languages;
+
 namespace Broadsheet.Site.Newsletters;
 
 /// <summary>The outcomes that readers are told. Each has the name of its key in <see cref="ReaderText"/>.</summary>

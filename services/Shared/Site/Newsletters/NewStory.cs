@@ -1,3 +1,5 @@
+using Broadsheet.Site.Terms;
+
 namespace Broadsheet.Site.Newsletters;
 
 /// <summary>A story that a message may have. Audience keeps no word of an article.</summary>

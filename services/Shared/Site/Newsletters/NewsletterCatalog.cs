@@ -1,3 +1,5 @@
+using Broadsheet.Site.Settings;
+
 namespace Broadsheet.Site.Newsletters;
 
 /// <summary>Finds the newsletters of a site.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Site.Newsletters;
 

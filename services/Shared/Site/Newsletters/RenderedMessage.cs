@@ -1,3 +1,5 @@
+using Broadsheet.Site.Addresses;
+
 namespace Broadsheet.Site.Newsletters;
 
 /// <summary>The response to a <see cref="MessageOrder"/>.</summary>

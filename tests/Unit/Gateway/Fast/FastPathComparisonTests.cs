@@ -3,7 +3,7 @@ using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using Broadsheet.Gateway.Cache;
 using Broadsheet.Gateway.Routing;
-using Broadsheet.Site;
+using Broadsheet.Site.Urls;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 

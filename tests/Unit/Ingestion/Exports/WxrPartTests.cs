@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Ingestion.Exports;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Ingestion.Exports;

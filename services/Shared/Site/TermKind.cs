@@ -1,9 +1,0 @@
-namespace Broadsheet.Site;
-
-/// <summary>The kinds of names under which articles are listed.</summary>
-public enum TermKind
-{
-    Section,
-    Topic,
-    Author,
-}

@@ -1,0 +1,40 @@
+using Broadsheet.Site.Urls;
+
+namespace Broadsheet.Site.Terms;
+
+/// <summary>The URLs of the pages of sections, topics and authors.</summary>
+public static class TermAddress
+{
+    private const string ReservedSuffix = "-section";
+
+    /// <summary>The percent-encoded path of a term's page in the edition with a segment.</summary>
+    public static string GetPath(SiteOptions site, TermKind kind, IReadOnlyList<string> names, string edition)
+    {
+        string[] segments =
+            kind == TermKind.Section
+                ? ArticleAddress.CreateSectionPath(names, edition, site).Split('/')
+                : [edition, kind == TermKind.Topic ? "topics" : "authors", NameKey.Create(names[0])];
+        return string.Concat(segments.Where(part => part.Length > 0).Select(part => "/" + Uri.EscapeDataString(part)));
+    }
+
+    /// <summary>Today's address of a section, for a decoded one such as <c>fa/news/local</c>.</summary>
+    public static string ResolveSection(SiteOptions site, string address)
+    {
+        var segments = address.Split('/');
+        var edition = site.Editions.Any(other => other.Segment == segments[0]) ? segments[0] : "";
+        var names = GetSectionNames(site, segments[(edition.Length == 0 ? 0 : 1)..]);
+        var moved = site.GetTaxonomy().Resolve(TermKind.Section, names);
+        return SectionLimit.ToPath(moved) == SectionLimit.ToPath(names)
+            ? address
+            : ArticleAddress.CreateSectionPath(moved, edition, site);
+    }
+
+    /// <summary>The segments of a section's address within an edition, without the suffix of a reserved name.</summary>
+    public static string[] GetSectionNames(SiteOptions site, string[] segments) =>
+        segments is [var first, .. var others]
+        && first.EndsWith(ReservedSuffix, StringComparison.Ordinal)
+        && first[..^ReservedSuffix.Length] is var plain
+        && ArticleAddress.CreateSectionPath([plain], "", site) == first
+            ? [plain, .. others]
+            : segments;
+}
