@@ -1,8 +1,8 @@
 using Broadsheet.AllInOne;
+using Broadsheet.Commands;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Settings;
 using Broadsheet.Rendering.Themes.Checks;
-using Broadsheet.Tool;
 
 const string ServeHelp = """
     broadsheet serve [options]: runs the whole site in this process

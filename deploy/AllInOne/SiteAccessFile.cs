@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Broadsheet.Commands.Discovery;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Tool.Discovery;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 

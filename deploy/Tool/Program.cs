@@ -1,3 +1,3 @@
-using Broadsheet.Tool;
+using Broadsheet.Commands;
 
 return await ToolCommands.RunAsync(args);

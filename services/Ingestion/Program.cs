@@ -1,9 +1,9 @@
+using Broadsheet.Commands;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.Settings;
 using Broadsheet.Ingestion;
 using Broadsheet.Site;
-using Broadsheet.Tool;
 
 var arguments = ServerArguments.Read(args);
 if (ToolCommands.FindName(arguments.Words) == "import")

@@ -1,7 +1,7 @@
 using System.Globalization;
+using Broadsheet.Commands.Backup;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
-using Broadsheet.Tool.Backup;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Admin.Backup;

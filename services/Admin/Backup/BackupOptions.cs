@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Broadsheet.Tool.Backup;
+using Broadsheet.Commands.Backup;
 using Cronos;
 
 namespace Broadsheet.Admin.Backup;

@@ -1,6 +1,6 @@
+using Broadsheet.Commands.Backup;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
-using Broadsheet.Tool.Backup;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Admin.Backup;

@@ -1,5 +1,5 @@
+using Broadsheet.Commands.Discovery;
 using Broadsheet.Hosting;
-using Broadsheet.Tool.Discovery;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http.Features;

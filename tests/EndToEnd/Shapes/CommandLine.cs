@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using Broadsheet.Commands;
 using Broadsheet.Tests.EndToEnd.Hosted;
-using Broadsheet.Tool;
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 

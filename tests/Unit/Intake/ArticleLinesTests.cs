@@ -1,10 +1,10 @@
 using System.IO.Pipelines;
 using System.Text;
+using Broadsheet.Commands;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Ingestion.Intake.Api;
-using Broadsheet.Tool;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

@@ -1,6 +1,6 @@
 using System.Text;
-using Broadsheet.Tool;
-using Broadsheet.Tool.Backup;
+using Broadsheet.Commands;
+using Broadsheet.Commands.Backup;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Tool;

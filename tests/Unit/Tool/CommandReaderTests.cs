@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Broadsheet.Tool;
-using Broadsheet.Tool.Parsing;
+using Broadsheet.Commands;
+using Broadsheet.Commands.Parsing;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Tool;

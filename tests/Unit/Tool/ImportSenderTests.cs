@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Broadsheet.Commands;
 using Broadsheet.Tests.Unit.Ingestion;
-using Broadsheet.Tool;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Tool;

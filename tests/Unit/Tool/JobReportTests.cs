@@ -1,5 +1,5 @@
+using Broadsheet.Commands.Diagnosis;
 using Broadsheet.Hosting.Backup;
-using Broadsheet.Tool.Diagnosis;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Tool;

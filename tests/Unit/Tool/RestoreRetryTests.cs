@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
+using Broadsheet.Commands;
+using Broadsheet.Commands.Backup;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tool;
-using Broadsheet.Tool.Backup;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using Broadsheet.Tool;
-using Broadsheet.Tool.Backup.Targets;
+using Broadsheet.Commands;
+using Broadsheet.Commands.Backup.Targets;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Broadsheet.Tool.Diagnosis;
+using Broadsheet.Commands.Diagnosis;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Tool;
