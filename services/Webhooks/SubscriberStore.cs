@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Articles;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Webhooks;

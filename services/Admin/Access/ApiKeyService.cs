@@ -1,6 +1,5 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Text;
 using Broadsheet.Site.Terms;
 using Broadsheet.Text;

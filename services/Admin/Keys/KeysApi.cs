@@ -2,7 +2,6 @@ using Broadsheet.Admin.Access;
 using Broadsheet.Api;
 using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 

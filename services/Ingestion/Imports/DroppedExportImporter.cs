@@ -1,5 +1,4 @@
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Jobs;

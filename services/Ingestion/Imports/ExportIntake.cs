@@ -1,6 +1,5 @@
 using Broadsheet.Api;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Api;

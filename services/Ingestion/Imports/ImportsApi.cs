@@ -2,7 +2,6 @@ using Broadsheet.Api;
 using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Hosting;

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Broadsheet.Content.Pictures;
+using Broadsheet.Contracts;
 using Broadsheet.Fetching;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Text;
 
 namespace Broadsheet.Ingestion.Intake;

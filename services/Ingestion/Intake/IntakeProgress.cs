@@ -8,6 +8,7 @@ using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Files;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Site;
+using Broadsheet.Text.Json;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Intake;

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Site.Pictures;
 using Broadsheet.Text;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Publication.Library;
 

@@ -1,6 +1,5 @@
 using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Api;

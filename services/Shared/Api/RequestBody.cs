@@ -1,8 +1,7 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Formats;
-using Broadsheet.Formats.Articles;
 using Broadsheet.Site;
+using Broadsheet.Text.Json;
 using Broadsheet.Web;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,9 +12,9 @@ namespace Broadsheet.Api;
 /// <summary>Reads the API's request bodies as bytes or JSON.</summary>
 public static class RequestBody
 {
-    /// <summary>Reads the body as bytes, at most <see cref="ArticleFile.MaxBytes"/> of them.</summary>
+    /// <summary>Reads the body as bytes, at most <see cref="JsonInput.MaxBytes"/> of them.</summary>
     public static Task<Result<byte[]>> ReadBytesAsync(HttpRequest request) =>
-        LimitedBody.ReadAsync(request, ArticleFile.MaxBytes, "Refer to pictures and videos by their URL.");
+        LimitedBody.ReadAsync(request, JsonInput.MaxBytes, "Refer to pictures and videos by their URL.");
 
     /// <summary>
     /// Reads the body as JSON. The response names unknown fields. One that asks to hide something is rejected where

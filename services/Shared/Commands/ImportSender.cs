@@ -8,6 +8,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Commands;
 

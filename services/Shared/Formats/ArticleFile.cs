@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Formats;
 
@@ -13,7 +14,7 @@ namespace Broadsheet.Formats;
 public static class ArticleFile
 {
     /// <summary>Largest document in bytes, as a file and as the body of an API request.</summary>
-    public const int MaxBytes = 5_000_000;
+    public const int MaxBytes = JsonInput.MaxBytes;
 
     /// <summary>Media type of JSON lines, with one article a line.</summary>
     public const string LinesMediaType = "application/x-ndjson";

@@ -6,6 +6,7 @@ using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Site;
 using Broadsheet.Site.Urls;
 using Broadsheet.Storage.Articles;
+using Broadsheet.Text.Json;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Intake;

@@ -10,6 +10,7 @@ using Broadsheet.Formats.Pages;
 using Broadsheet.Hosting;
 using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Text.Html;
+using Broadsheet.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 

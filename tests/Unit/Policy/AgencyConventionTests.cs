@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Policy;
@@ -81,7 +82,7 @@ public sealed class AgencyConventionTests
     )
     {
         var sent = new ArticleDraft { Headline = headline, Body = $"<p>{first}</p>{Text}<p>{last}</p>" };
-        Assert.All(AgencyProfile.Names.Append(null), profile =>
+        Assert.All(SourcePolicy.Profiles.Append(null), profile =>
         {
             var draft = DraftCleaner.Clean(sent).Decide(profile);
             Assert.Equal(
@@ -113,4 +114,13 @@ public sealed class AgencyConventionTests
                 )
                 .Headline
         );
+
+    [Fact]
+    public void A_source_can_choose_exactly_the_profiles_that_have_a_file()
+    {
+        var files = typeof(AgencyProfile)
+            .Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith("profiles/"));
+        Assert.Equal(files.Select(Path.GetFileName).Order(), SourcePolicy.Profiles);
+    }
 }

@@ -1,5 +1,4 @@
 using Broadsheet.Contracts;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Tests.Unit.Formats;
 using Xunit;

@@ -8,6 +8,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Site;
 using Broadsheet.Text;
+using Broadsheet.Text.Json;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 

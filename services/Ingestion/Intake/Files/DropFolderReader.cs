@@ -3,9 +3,9 @@ using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Formats;
 using Broadsheet.Formats.Agency;
-using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Ingestion.Intake.Files;
 

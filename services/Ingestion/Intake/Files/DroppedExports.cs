@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
-using Broadsheet.Formats.Agency;
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 
 namespace Broadsheet.Ingestion.Intake.Files;

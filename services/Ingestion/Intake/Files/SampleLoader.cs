@@ -9,6 +9,7 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.LivePosts;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Site;
+using Broadsheet.Text.Json;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Intake.Files;

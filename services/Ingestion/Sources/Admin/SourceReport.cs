@@ -1,5 +1,5 @@
 using System.Globalization;
-using Broadsheet.Formats.Agency;
+using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 

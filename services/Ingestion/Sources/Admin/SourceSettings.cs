@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
-using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Sources.Agencies;

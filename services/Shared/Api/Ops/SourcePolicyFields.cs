@@ -1,4 +1,4 @@
-using Broadsheet.Formats.Agency;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Api.Ops;
 
@@ -8,8 +8,8 @@ public static class SourcePolicyFields
     public static SafeHtml Render(OpsPage page, string? policy = null, string? profile = null)
     {
         var policies = SourcePolicy.Names.Select(name => (name, GetPolicyLabel(page, name)));
-        var profiles = AgencyProfile
-            .Names.Select(name => (name, GetProfileLabel(page, name)))
+        var profiles = SourcePolicy
+            .Profiles.Select(name => (name, GetProfileLabel(page, name)))
             .Prepend(("", page["profile.none"]));
         return SafeHtml.Format(
             $"""

@@ -44,9 +44,6 @@ public sealed class AgencyProfile
             );
     }
 
-    /// <summary>Names of all profiles.</summary>
-    public static IReadOnlyList<string> Names { get; } = [.. All.Keys.Order(StringComparer.Ordinal)];
-
     public Regex HeadlinePrefix { get; }
     public Regex Slug { get; }
     public Regex SignOff { get; }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Formats.Articles;
 

@@ -18,6 +18,7 @@ using Broadsheet.Ingestion.Policy;
 using Broadsheet.Ingestion.Sources.Admin;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Site;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Tests.Unit.Intake.ProcessingTime;
 

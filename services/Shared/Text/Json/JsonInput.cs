@@ -2,11 +2,14 @@ using System.Text.Json;
 using System.Text.Unicode;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Formats.Articles;
+namespace Broadsheet.Text.Json;
 
 /// <summary>Reads JSON that clients send.</summary>
 public static class JsonInput
 {
+    /// <summary>The limit of a request's body, and of a file with one article.</summary>
+    public const int MaxBytes = 5_000_000;
+
     /// <summary>Reads a value. The problem names the place in the JSON and the remedy.</summary>
     public static Result<T> Parse<T>(ReadOnlySpan<byte> json, TimeZoneInfo? zone = null)
         where T : class

@@ -1,10 +1,8 @@
-using Broadsheet.Contracts;
-
-namespace Broadsheet.Formats.Agency;
+namespace Broadsheet.Contracts;
 
 /// <summary>The settings by which the items of a source, drop folder or key are judged.</summary>
 /// <param name="Policy">One of <see cref="Names"/>; null for <see cref="ReviewDoubtful"/>.</param>
-/// <param name="Profile">One of <see cref="AgencyProfile.Names"/>; null if the format alone decides.</param>
+/// <param name="Profile">One of <see cref="Profiles"/>; null if the format alone decides.</param>
 public sealed record SourcePolicy(string? Policy = null, string? Profile = null)
 {
     /// <summary>Items whose fields or words raise a doubt go to review.</summary>
@@ -18,11 +16,14 @@ public sealed record SourcePolicy(string? Policy = null, string? Profile = null)
 
     public static IReadOnlyList<string> Names { get; } = [ReviewDoubtful, ReviewAll, ExplicitOnly];
 
+    /// <summary>The agencies whose conventions Formats knows, and <c>wire</c> for those that all share.</summary>
+    public static IReadOnlyList<string> Profiles { get; } = ["afp", "ansa", "ap", "dpa", "reuters", "ritzau", "wire"];
+
     /// <summary>The problem of a name that does not exist; null if both are valid.</summary>
     public Problem? FindProblem() =>
         Policy is not null && !Names.Contains(Policy)
             ? new Problem($"policy: choose one of {string.Join(", ", Names)}, or leave it out.")
-        : Profile is not null && !AgencyProfile.Names.Contains(Profile)
-            ? new Problem($"profile: choose one of {string.Join(", ", AgencyProfile.Names)}, or leave it out.")
+        : Profile is not null && !Profiles.Contains(Profile)
+            ? new Problem($"profile: choose one of {string.Join(", ", Profiles)}, or leave it out.")
         : null;
 }

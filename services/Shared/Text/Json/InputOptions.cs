@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Formats.Articles;
+namespace Broadsheet.Text.Json;
 
 /// <summary>
 /// The JSON options for input of clients. A time without an offset is in the publication's zone, not in the server's,
