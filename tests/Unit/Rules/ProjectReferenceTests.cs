@@ -32,7 +32,8 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Site"] = ("Contracts Hosting Localization", ""),
         ["services/Shared/Stores"] = ("Contracts Hosting", "Microsoft.Data.Sqlite MongoDB.Driver"),
         ["services/Shared/Web"] = ("Contracts", ""),
-        ["services/Shared/Api"] = ("Contracts Formats Hosting Site Stores Text Web", ""),
+        ["services/Shared/Api"] = ("Contracts Hosting Site Stores Text Web", ""),
+        ["services/Shared/Commands"] = ("Contracts Formats Localization S3 Themes", "System.CommandLine"),
         ["services/Shared/Clients"] = ("Contracts Hosting Site Themes", "Yarp.ReverseProxy"),
         ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
         ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit"),
@@ -43,10 +44,10 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Social"] = ("Api Clients Contracts Fetching Hosting Site Stores Web", ""),
         ["services/Webhooks"] = ("Api Clients Contracts Fetching Hosting Site Stores Text Web", ""),
-        ["services/Admin"] = ("Api Clients Contracts Formats Hosting Site Stores Text Tool Web", "Cronos"),
+        ["services/Admin"] = ("Api Clients Commands Contracts Formats Hosting Site Stores Text Web", "Cronos"),
         ["services/Ingestion"] = (
-            "Admin Api Clients Content Contracts Fetching Formats Hosting Imaging Publication "
-                + "Site Social Stores Text Tool Web Webhooks",
+            "Admin Api Clients Commands Content Contracts Fetching Formats Hosting Imaging Publication "
+                + "Site Social Stores Text Web Webhooks",
             ""
         ),
         ["services/Storage"] = ("Contracts Hosting Imaging S3 Site Stores Text", ""),
@@ -65,9 +66,9 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Transcoder"] = ("Clients Contracts Hosting", ""),
         ["gateway"] = ("Contracts Hosting Site", "Yarp.ReverseProxy"),
-        ["deploy/Tool"] = ("Contracts Formats Localization S3 Themes", "System.CommandLine"),
+        ["deploy/Tool"] = ("Commands", ""),
         ["deploy/AllInOne"] = (
-            "Audience Gateway Ingestion Newsroom Rendering Search Storage Transcoder",
+            "Audience Gateway Ingestion Newsroom Rendering Search Storage Tool Transcoder",
             "Microsoft.Extensions.Hosting.Systemd"
         ),
     };
@@ -97,6 +98,14 @@ public sealed class ProjectReferenceTests
                         .Order(StringComparer.Ordinal)
                 );
         }
+    }
+
+    [Fact]
+    public void No_service_or_library_references_a_project_of_deploy()
+    {
+        var deployed = Allowed.Keys.Where(project => project.StartsWith("deploy/")).ToList();
+        var used = Allowed.Keys.Except(deployed).SelectMany(project => Allowed[project].Projects.Split(' '));
+        Assert.Empty(used.Intersect(deployed.Select(Path.GetFileName)));
     }
 
     [Fact]

@@ -18,10 +18,38 @@ public sealed class SourceRuleTests
             from file in SourceFile.All
             let project = GetProjectFolder(file.Path)
             let folder = Path.GetDirectoryName(file.Path)!.Replace('\\', '/')
-            let expected = rootNamespaces[project] + folder[project.Length..].Replace('/', '.')
+            // Contracts has one namespace, because it is part of each event's name on the wire.
+            let suffix = project == "services/Shared/Contracts" ? "" : folder[project.Length..].Replace('/', '.')
+            let expected = rootNamespaces[project] + suffix
             where file.Namespace is not null && file.Namespace != expected
             select $"{file.Path} has the namespace {file.Namespace}, not {expected}"
         );
+    }
+
+    [Theory]
+    [InlineData("services/Shared/Contracts")]
+    [InlineData("services/Shared/Site", "LiveSiteOptions", "SiteOptions", "SiteRegistration")]
+    public void The_types_that_all_modules_share_are_sorted_by_subject(string project, params string[] atTop) =>
+        AssertNone(
+            "Move the file into the folder of its subject.",
+            from file in SourceFile.All
+            where file.Path == $"{project}/{Path.GetFileName(file.Path)}"
+            where !atTop.Contains(Path.GetFileNameWithoutExtension(file.Path))
+            select file.Path
+        );
+
+    [Fact]
+    public void The_folder_of_events_has_exactly_the_types_that_are_consumed()
+    {
+        var consumed =
+            from type in ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
+            from face in type.GetInterfaces()
+            where face.IsGenericType && face.GetGenericTypeDefinition() == typeof(MassTransit.IConsumer<>)
+            select face.GenericTypeArguments[0].Name.Split('`')[0];
+        var files = SourceFile
+            .All.Where(file => file.Path.StartsWith("services/Shared/Contracts/Events/"))
+            .Select(file => Path.GetFileNameWithoutExtension(file.Path));
+        Assert.Equal(consumed.Distinct().Order(), files.Order());
     }
 
     [Fact]
