@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Gateway.Cdn;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 

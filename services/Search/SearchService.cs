@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Search.Engines;

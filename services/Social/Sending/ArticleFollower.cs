@@ -1,7 +1,7 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Posts;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;

@@ -2,11 +2,12 @@ using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace Broadsheet.Hosting.Messaging;
+namespace Broadsheet.Hosting.Followers;
 
 /// <summary>
 /// Keeps data that a service derives from Storage complete even if events are lost. It reads Storage's export (<c>GET

@@ -4,7 +4,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Http;
 
-namespace Broadsheet.Hosting.Messaging;
+namespace Broadsheet.Hosting.Followers;
 
 /// <summary>One response of Storage's export.</summary>
 public sealed class ExportReader(HttpResponseMessage response) : IDisposable

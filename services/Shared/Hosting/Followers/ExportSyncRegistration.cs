@@ -1,7 +1,8 @@
+using Broadsheet.Hosting.Messaging;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Broadsheet.Hosting.Messaging;
+namespace Broadsheet.Hosting.Followers;
 
 /// <summary>Registration of a <see cref="ExportSync{T}"/>.</summary>
 public static class ExportSyncRegistration

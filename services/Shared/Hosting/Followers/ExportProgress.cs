@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Hosting.Messaging;
+namespace Broadsheet.Hosting.Followers;
 
 /// <summary>The state of an unfinished read of the whole export, from which a later attempt goes on.</summary>
 /// <param name="Request">The operator's request; null for the first read of a service without data.</param>
