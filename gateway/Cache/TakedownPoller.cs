@@ -21,16 +21,14 @@ internal sealed class TakedownPoller(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    // Covers different clocks, and the time until a lost connection is noticed.
-    private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
-
     private DateTimeOffset informedAt = time.Now();
 
     public override async Task RunAsync(CancellationToken stopping)
     {
         var startedAt = time.Now();
+        // The overlap also covers the time until a lost connection is noticed.
         if (!bus.IsConnected)
-            await EvictAsync(informedAt - Overlap, stopping);
+            await EvictAsync(informedAt - ArticleFollower.Overlap, stopping);
         informedAt = startedAt;
     }
 
@@ -38,7 +36,7 @@ internal sealed class TakedownPoller(
     {
         var query = QueryString.Create("since", since.ToString("O", CultureInfo.InvariantCulture));
         using var export = await ExportReader.OpenAsync(clients, query, stopping);
-        await foreach (var (lines, _) in export.ReadBatchesAsync<ArticlePublished>(stopping))
+        await foreach (var (lines, _) in export.ReadBatchesAsync(stopping))
         {
             var tags = lines.SelectMany(line => ListHiddenTags(line.Article)).ToHashSet();
             if (tags.Count == 0)

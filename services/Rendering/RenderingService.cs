@@ -73,7 +73,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.Services.AddSingleton<ISiteRecordListener, PictureRuleListener>();
         builder.Services.AddSingleton<ReadModelUpdater>();
         builder.Services.AddSingleton<LivePostUpdater>();
-        builder.AddExportSync<ReadModelSync, ArticlePublished>("read model");
+        builder.AddExportSync<ReadModelSync>("read model");
         builder.AddSearchClient();
         builder.Services.AddSingleton<RelatedArticlesClient>();
         builder.Services.AddSingleton<MirrorAddresses>();

@@ -81,7 +81,7 @@ public sealed partial class SearchService() : SiteModule(ModuleManifest.Find("se
             .AddSingleton(services => new MissedEvents(services.GetRequiredService<TimeProvider>(), isRemote: false))
             .AddSingleton<IndexExportSync>(services => services.GetRequiredService<LuceneExportSync>())
             .AddHostedService<IndexRefresher>();
-        builder.AddExportSync<LuceneExportSync, ArticlePublished>("index");
+        builder.AddExportSync<LuceneExportSync>("index");
     }
 
     private static async ValueTask<object?> RejectIfUnavailableAsync(

@@ -1,7 +1,9 @@
 using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Hosting.Senders;
@@ -12,6 +14,7 @@ using Broadsheet.Social.Posts;
 using Broadsheet.Social.Sending;
 using Broadsheet.Stores.Connections;
 using Broadsheet.Stores.Documents;
+using MassTransit;
 
 namespace Broadsheet.Social;
 
@@ -27,18 +30,22 @@ public sealed class SocialModule() : SiteModule(ModuleManifest.Find("social"))
         builder.AddStorageClient();
         builder.AddTimelineClient();
         builder.AddRenderingClient();
-        builder.AddServiceClient("storage");
+        builder.AddFollower<SocialFollower>();
         var networks = Enum.GetValues<SocialNetwork>();
         foreach (var network in networks)
             AddNetwork(builder, network);
         builder.Services.AddSingleton(
-            new Sender(Manifest.Name, [ArticleFollower.Name, .. networks.Select(NetworkJob.GetName)])
+            new Sender(Manifest.Name, [SocialFollower.Name, .. networks.Select(NetworkJob.GetName)])
             {
                 HasRecipients = (services, cancellation) =>
                     services.GetRequiredService<AccountDirectory>().Records.AnyAsync(cancellation),
             }
         );
     }
+
+    // A queue that ends with its process costs the broker no disk, on the many sites without accounts.
+    public override void AddConsumers(IBusRegistrationConfigurator bus) =>
+        bus.AddConsumerPerProcess<MarkPostsDue>(endpoint => endpoint.SkipWhileUnused<SocialFollower, SocialAccount>());
 
     public override void Map(IEndpointRouteBuilder routes)
     {
@@ -62,7 +69,7 @@ public sealed class SocialModule() : SiteModule(ModuleManifest.Find("social"))
         services.AddDocuments(Manifest.Service, SocialAccount.Schema, RestoreAsync);
         services.AddDocuments(Manifest.Service, SocialPost.Schema);
         services.AddSingleton<NetworkTransport>().AddSingleton<AccountDirectory>().AddSingleton<SocialPostStore>();
-        services.AddSingleton<PostSources>().AddJob<ArticleFollower>();
+        services.AddSingleton<PostSources>();
         services.AddSingleton<AccountDesk>().AddSingleton<PostDesk>().AddSingleton<PostReporter>();
     }
 

@@ -3,6 +3,7 @@ using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Hosting.Senders;
@@ -27,8 +28,8 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
         builder.Services.AddSingleton<OutsideHub>();
         builder.Services.AddSingleton<FeedHub>();
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedHub>());
-        builder.AddServiceClient("storage");
-        builder.Services.AddJob<WebhookCatchUp>();
+        builder.Services.AddSingleton<DeliveryQueue>();
+        builder.AddFollower<WebhookFollower>();
         builder.AddMeasurement("webhooks", (services, cancellation) =>
             services.GetRequiredService<WebhookService>().RecordBacklogAsync(cancellation)
         );
@@ -53,18 +54,7 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
     {
         bus.AddConsumer<NoteChangedFeeds>();
         bus.AddConsumer<QueueDeliveries>()
-            .Endpoint(endpoint =>
-                endpoint.AddConfigureEndpointCallback(
-                    (services, queue) =>
-                    {
-                        // The filter skips messages, which would otherwise be kept in a queue of skipped messages.
-                        queue.DiscardSkippedMessages();
-                        queue.ConfigureReceive(receive =>
-                            receive.UseFilter(new WebhookFilter(services.GetRequiredService<SubscriberStore>()))
-                        );
-                    }
-                )
-            );
+            .Endpoint(endpoint => endpoint.SkipWhileUnused<WebhookFollower, Subscriber>());
     }
 
     public override void Map(IEndpointRouteBuilder routes)

@@ -50,6 +50,7 @@ internal sealed class FrontStore(
                     {
                         Version = version + 1,
                         ChangedBy = by,
+                        CaughtUp = front.HasPictures() ? front.CaughtUp : time.Now(),
                     };
             },
             cancellation

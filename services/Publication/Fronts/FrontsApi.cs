@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Site.Fronts;
 using Broadsheet.Stores.Documents;
 
@@ -13,6 +14,7 @@ internal static class FrontsApi
         builder.Services.AddDocuments(service, FrontDocument.Schema);
         builder.Services.AddSingleton<FrontStore>().AddSingleton<FrontSlotChecker>().AddSingleton<FrontBlockChecker>();
         builder.Services.AddSingleton<FrontReporter>().AddSingleton<FrontRequests>().AddSingleton<SampleFront>();
+        builder.AddFollower<FrontFollower>();
     }
 
     public static void MapFronts(this RouteGroupBuilder api)

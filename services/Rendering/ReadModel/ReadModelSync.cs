@@ -1,19 +1,15 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Followers;
-using Broadsheet.Hosting.Messaging;
 
 namespace Broadsheet.Rendering.ReadModel;
 
-/// <summary>
-/// Reads Storage's export into the read model: all of it if the model is new, else the changes that events may have
-/// missed.
-/// </summary>
-internal sealed class ReadModelSync : ExportSync<ArticlePublished>
+/// <summary>Keeps the read model equal to the articles in Storage.</summary>
+internal sealed class ReadModelSync : ExportSync
 {
     private readonly ReadModelUpdater updater;
     private readonly LivePostUpdater postUpdater;
     private readonly IReadModel model;
-    private readonly BusConnectionMonitor connection;
+
     private readonly bool hasBroker;
 
     // Number of times that the model was emptied: in total, before this read began, and before the last complete read
@@ -26,16 +22,13 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
         ReadModelUpdater updater,
         LivePostUpdater postUpdater,
         IReadModel model,
-        IHttpClientFactory clients,
         IConfiguration configuration,
-        BusConnectionMonitor connection,
-        TimeProvider time,
+        FollowerContext context,
         ILogger<ReadModelSync> logger
     )
-        : base(clients, connection, time, logger)
+        : base("read-model-catch-up", context, logger)
     {
         (this.updater, this.postUpdater, this.model) = (updater, postUpdater, model);
-        this.connection = connection;
         hasBroker = configuration.GetConnectionString("RabbitMQ") is { Length: > 0 };
         model.Emptied += () =>
         {
@@ -44,6 +37,9 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
             RequestSync("rebuilding from Storage's export");
         };
     }
+
+    protected override Task ApplyAsync(IReadOnlyList<ArticlePublished> changes, CancellationToken cancellation) =>
+        Task.WhenAll(changes.Select(version => updater.UpdateAsync(version, cancellation)));
 
     protected override async Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation)
     {
@@ -64,8 +60,8 @@ internal sealed class ReadModelSync : ExportSync<ArticlePublished>
         if (hasBroker && !rebuilding)
         {
             // While the broker is down, takedowns arrive only this way, so the next run must not wait for it.
-            await updater.UpdateMissingAsync(batch, cancellation, connection.WaitWhileConnectedAsync);
-            await postUpdater.UpdateAsync(posts, isNews: true, cancellation, connection.WaitWhileConnectedAsync);
+            await updater.UpdateMissingAsync(batch, cancellation, Context.Bus.WaitWhileConnectedAsync);
+            await postUpdater.UpdateAsync(posts, isNews: true, cancellation, Context.Bus.WaitWhileConnectedAsync);
             return;
         }
 

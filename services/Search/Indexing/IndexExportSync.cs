@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Messaging;
@@ -8,26 +9,20 @@ using MassTransit;
 namespace Broadsheet.Search.Indexing;
 
 /// <summary>
-/// Synchronises the index with the export of Storage. Each engine has its own place for the checkpoint.
+/// Keeps the index equal to the articles in Storage. Each engine has its own place for the checkpoint.
 /// </summary>
 internal abstract partial class IndexExportSync(
     ISearchEngine engine,
+    MissedEvents missed,
     IBus bus,
-    IHttpClientFactory clients,
-    BusConnectionMonitor connectionMonitor,
-    TimeProvider time,
+    FollowerContext context,
     ILogger logger
-) : ExportSync<ArticlePublished>(clients, connectionMonitor, time, logger)
+) : ExportSync("search-catch-up", context, logger)
 {
-    private readonly BusConnectionMonitor connectionMonitor = connectionMonitor;
-    private readonly TimeProvider time = time;
-    private readonly ILogger logger = logger;
+    protected MissedEvents Missed => missed;
 
     /// <summary>The reason why the index must not answer searches, or null.</summary>
     public virtual string? Problem => null;
-
-    /// <summary>Whether versions that the index already has get receipts too, because theirs may be missing.</summary>
-    protected virtual bool ConfirmsAll => false;
 
     /// <summary>Reads all articles into the index again.</summary>
     public virtual void BeginRebuild(RebuildRequested request) => RequestRebuild(request);
@@ -68,6 +63,37 @@ internal abstract partial class IndexExportSync(
         return written;
     }
 
+    /// <summary>
+    /// Sends receipts once searches find the versions, also if the index already had them or newer ones. A batch shares
+    /// one refresh.
+    /// </summary>
+    protected override async Task ApplyAsync(IReadOnlyList<ArticlePublished> changes, CancellationToken cancellation)
+    {
+        IReadOnlyList<Article> versions = [.. changes.Select(change => change.Article)];
+        IReadOnlyList<WriteResult> results = [];
+        var isIndexed = await missed.TryIndexAsync(
+            async limit =>
+            {
+                results = await engine.WriteAsync(versions, rewrite: false, limit);
+                await engine.WaitUntilVisibleAsync(limit);
+            },
+            isRemoval: versions.Any(article => article.Status == ArticleStatus.Withdrawn),
+            cancellation
+        );
+        if (!isIndexed)
+            return;
+        foreach (var change in changes)
+        {
+            SiteMetrics.RecordNewest("index", change.StoredAt);
+            SiteMetrics.RecordStep("indexed", change.StoredAt, Context.Time.Now());
+        }
+        var indexed = versions.Zip(results).Where(write => write.Second.Error is null);
+        await SendReceiptsAsync([.. indexed.Select(write => (write.First, write.Second.Version))], cancellation);
+        // The other articles are indexed anyway. The exception makes the bus retry the whole batch.
+        if (results.FirstOrDefault(result => result.Error is not null).Error is { } failure)
+            ExceptionDispatchInfo.Throw(failure);
+    }
+
     /// <inheritdoc />
     protected override async Task ApplyBatchAsync(
         IReadOnlyList<ArticlePublished> batch,
@@ -79,37 +105,32 @@ internal abstract partial class IndexExportSync(
             batch,
             articles => engine.WriteAsync(articles, rewrite: rebuilding, cancellation),
             posts => engine.WritePostsAsync(posts, cancellation),
-            logger
+            Logger
         );
-        var added = written.Where(write => write.IsNew || ConfirmsAll).Select(write => write.Article).ToList();
+        // After missed events, versions that the index already has may lack their receipts too.
+        var added = written
+            .Where(write => write.IsNew || missed.HasAny)
+            .Select(write => (write.Article, write.Article.Version))
+            .ToList();
         await engine.WaitUntilVisibleAsync(cancellation);
         SiteMetrics.RecordNewest("index", batch.Max(published => published.StoredAt));
         // While the broker is down, takedowns arrive only this way, so the next run must not wait for it.
         if (!rebuilding)
-            await connectionMonitor.WaitWhileConnectedAsync(SendReceiptsAsync(added, cancellation));
+            await Context.Bus.WaitWhileConnectedAsync(SendReceiptsAsync(added, cancellation));
     }
 
-    private async Task SendReceiptsAsync(List<Article> added, CancellationToken cancellation)
+    private async Task SendReceiptsAsync(List<(Article Article, int Version)> indexed, CancellationToken cancellation)
     {
-        await bus.PublishEventsAsync(
-            [
-                .. added.Select(article => new ArticleIndexed
-                {
-                    ArticleId = article.Id,
-                    Version = article.Version,
-                    IndexedAt = time.Now(),
-                }),
-            ],
-            null,
-            cancellation
-        );
-        await RemovalReceipts.PublishAsync(
-            bus,
-            SearchService.ServiceName,
-            WithdrawnVersion.Find(added),
-            time.Now(),
-            cancellation
-        );
+        var now = Context.Time.Now();
+        var receipts = indexed.ConvertAll(write => new ArticleIndexed
+        {
+            ArticleId = write.Article.Id,
+            Version = write.Version,
+            IndexedAt = now,
+        });
+        await bus.PublishEventsAsync(receipts, null, cancellation);
+        var withdrawn = WithdrawnVersion.Find(indexed.Select(write => write.Article));
+        await RemovalReceipts.PublishAsync(bus, SearchService.ServiceName, withdrawn, now, cancellation);
     }
 
     private static partial class Log

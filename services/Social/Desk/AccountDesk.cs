@@ -5,6 +5,7 @@ using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;
 using Broadsheet.Social.Posts;
+using Broadsheet.Social.Sending;
 using Broadsheet.Stores.Connections;
 using Microsoft.Extensions.Options;
 
@@ -14,6 +15,7 @@ namespace Broadsheet.Social.Desk;
 internal sealed class AccountDesk(
     AccountDirectory accounts,
     SocialPostStore posts,
+    SocialFollower follower,
     [FromKeyedServices(ServiceOptions.IngestionName)] ConnectionStore connections,
     IOptions<SiteOptions> site,
     TimeProvider time
@@ -88,6 +90,8 @@ internal sealed class AccountDesk(
         var values = new Dictionary<string, string> { [AccountDirectory.ServerField] = login.Server };
         var secrets = new Dictionary<string, string> { [AccountDirectory.TokenField] = login.Token };
         await connections.SaveAsync(new(AccountDirectory.GetConnectionName(saved), values, secrets));
+        // Articles may have been killed while it was disconnected.
+        follower.Wake();
         var waiting = SocialPostStore.SelectDue(found, time.Now() + StoredTimes.LongestBackoff);
         foreach (var post in await posts.Records.ListAsync(waiting, cancellation))
             await posts.WakeAsync(post, stored => stored);

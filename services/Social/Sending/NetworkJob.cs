@@ -13,6 +13,7 @@ internal sealed partial class NetworkJob(
     AccountDirectory accounts,
     SocialPostStore posts,
     PostSources sources,
+    SocialFollower follower,
     TimeProvider time,
     ILogger<NetworkJob> logger
 ) : Job(new(GetName(network), TimeSpan.FromSeconds(1)) { IsPolling = true, IsRoutine = true })
@@ -104,6 +105,7 @@ internal sealed partial class NetworkJob(
                 Error = null,
             }
         );
+        follower.Wake();
         return null;
     }
 

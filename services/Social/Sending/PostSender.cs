@@ -15,6 +15,9 @@ internal sealed class PostSender(
     CancellationToken lease
 )
 {
+    // Larger than any difference between the clocks of the processes and the networks.
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
+
     // A request that got no response may still take effect. These are the times after which it is taken not to.
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan AbsentAfter = TimeSpan.FromMinutes(10);
@@ -51,7 +54,7 @@ internal sealed class PostSender(
     {
         if (account.Network == SocialNetwork.Telegram)
             return;
-        foreach (var found in await client.ListAsync(account.GapStart!.Value - ArticleFollower.Overlap, lease))
+        foreach (var found in await client.ListAsync(account.GapStart!.Value - ClockTolerance, lease))
         {
             if (
                 FindArticleId(found) is not { } id
@@ -257,7 +260,7 @@ internal sealed class PostSender(
     {
         var attempt = post.Attempt!;
         var isOver = (time.Now() - attempt.Started).Duration() > (post.IsEnded ? AbsentAfter : RepeatAfter);
-        var since = new[] { attempt.Started, time.Now() }.Min() - ArticleFollower.Overlap;
+        var since = new[] { attempt.Started, time.Now() }.Min() - ClockTolerance;
         var recent = await client.ListAsync(since, lease);
         if (recent.Find(one => FindArticleId(one) == post.ArticleId && !Knows(post, one.Post)) is { } found)
             await posts.ChangeAsync(post, known => PostRules.Adopt(known, found.Post, attempt.Shown));

@@ -43,6 +43,18 @@ public sealed class TestAccount(TestSite site, FakeNetwork network, LocalWebServ
         return account;
     }
 
+    /// <summary>Enters the token on a restored site, because backups have none.</summary>
+    public async Task<TestAccount> ReconnectAsync(TestSite restored)
+    {
+        var reply = await ApiCall.SendAsync(
+            restored,
+            $"PUT /api/social/accounts/{Id}",
+            new { token = FakeNetwork.Token }
+        );
+        Assert.True(reply.Status == 200, reply.Text);
+        return new(restored, network, server) { Id = Id };
+    }
+
     public Task<FakePost> WaitForAsync(string articleId, string words = "") =>
         Poll.ForAsync($"a post on {network.Name} with '{words}'", () =>
             Task.FromResult(network.List(articleId).Find(post => post.Text.Contains(words)))

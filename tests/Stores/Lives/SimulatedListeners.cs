@@ -21,7 +21,7 @@ internal sealed class SimulatedListeners : IAsyncDisposable
     private readonly ApplicationLifetime lifetime = new(NullLogger<ApplicationLifetime>.Instance);
     private readonly IngestionDatabase file;
     private readonly SubscriberStore subscribers;
-    private readonly QueueDeliveries deliveries;
+    private readonly DeliveryQueue deliveries;
 
     public SimulatedListeners(string folder, TimeProvider time)
     {
@@ -30,7 +30,7 @@ internal sealed class SimulatedListeners : IAsyncDisposable
             new SqliteDocumentCollection<Subscriber>(file.Sqlite, SubscriberStore.SubscriberSchema),
             new SqliteDocumentCollection<Delivery>(file.Sqlite, SubscriberStore.DeliverySchema)
         );
-        deliveries = new QueueDeliveries(subscribers, Options.Create(new SiteOptions()), time);
+        deliveries = new DeliveryQueue(subscribers, Options.Create(new SiteOptions()), time);
         Hub = new LiveHub(
             new ShutdownDrain(
                 lifetime,
@@ -64,11 +64,12 @@ internal sealed class SimulatedListeners : IAsyncDisposable
         );
     }
 
-    public Task QueueWebhooksAsync(IEnumerable<ArticlePublished> events) =>
-        deliveries.QueueAsync(
-            events.Select(version => (version.Article, version.FirstPublicVersion)),
-            CancellationToken.None
-        );
+    public async Task QueueWebhooksAsync(IEnumerable<ArticlePublished> events)
+    {
+        var webhook = (await subscribers.Subscribers.FindAsync(Webhook, CancellationToken.None))!;
+        var versions = events.Select(version => (version.Article, version.FirstPublicVersion));
+        await deliveries.AddAsync([.. deliveries.CreateMessages(webhook, versions)], CancellationToken.None);
+    }
 
     /// <summary>The messages that were queued for an article, in the order of its versions.</summary>
     public async Task<IReadOnlyList<Delivery>> ReadWebhookAsync(string id) =>

@@ -3,6 +3,7 @@ using System.IO.Pipelines;
 using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Followers;
+using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Storage.Articles;
 using Broadsheet.Storage.LivePosts;
@@ -180,18 +181,33 @@ public sealed class ExportResumeTests : IAsyncLifetime
     private async Task<RecordingSync> StartAsync()
     {
         var sync = new RecordingSync(this);
-        await sync.StartAsync(default);
+        await sync.StartAsync();
         return sync;
     }
 
     private sealed class RecordingSync(ExportResumeTests test)
-        : ExportSync<ArticlePublished>(
-            new ExportHandler(test),
-            new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance),
-            TimeProvider.System,
+        : ExportSync(
+            "test",
+            new(new ExportHandler(test), new(NullLogger<BusConnectionMonitor>.Instance), TimeProvider.System),
             NullLogger.Instance
-        )
+        ),
+            IDisposable
     {
+        private JobRunner runner = null!;
+
+        public Task StartAsync()
+        {
+            runner = new([this], test.services, TimeProvider.System, NullLogger<JobRunner>.Instance);
+            return runner.StartedAsync(default);
+        }
+
+        public Task StopAsync(CancellationToken cancellation) => runner.StopAsync(cancellation);
+
+        public void Dispose() => runner.Dispose();
+
+        protected override Task ApplyAsync(IReadOnlyList<ArticlePublished> changes, CancellationToken cancellation) =>
+            throw new NotSupportedException();
+
         protected override Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation) =>
             Task.FromResult(test.checkpoint);
 

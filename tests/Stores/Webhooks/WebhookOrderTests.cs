@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Webhooks;
 using Microsoft.Extensions.Configuration;
@@ -160,7 +161,7 @@ public abstract class WebhookOrderTests : IHttpClientFactory
                 Published = time.Now(),
                 Updated = time.Now(),
             };
-            await new QueueDeliveries(Store, site, time).QueueAsync(post, None);
+            await new DeliveryQueue(Store, site, time).QueueAsync(post, None);
             await DeliverAsync(minutes: 2);
         }
     }
@@ -197,7 +198,22 @@ public abstract class WebhookOrderTests : IHttpClientFactory
             Updated = time.Now(),
             Source = new Source { Name = "The Gazette" },
         };
-        return new QueueDeliveries(Store, site, time).QueueAsync([(article, firstPublic)], None);
+        var follower = new WebhookFollower(
+            Store,
+            new(Store, site, time),
+            new(null!, new(NullLogger<BusConnectionMonitor>.Instance), time)
+        );
+        return follower.ReceiveAsync(
+            [
+                new()
+                {
+                    Article = article,
+                    StoredAt = time.Now(),
+                    FirstPublicVersion = firstPublic,
+                },
+            ],
+            None
+        );
     }
 
     private async Task DeliverAsync(HttpStatusCode status = HttpStatusCode.OK, int minutes = 60)

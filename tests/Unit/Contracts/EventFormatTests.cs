@@ -350,7 +350,7 @@ public sealed class EventFormatTests
                 ReportedAt = Noon,
                 Missing = new Dictionary<string, string> { ["index"] = "waiting for Storage" },
                 Backends = new Dictionary<string, string> { ["media"] = "files" },
-                Jobs = [new JobStatus("imports", Noon, 2, "Connection refused")],
+                Jobs = [new JobStatus("imports", Noon, 2, "Connection refused") { LagSeconds = 40 }],
                 Warnings = new Dictionary<string, string> { ["disk"] = "The disk is nearly full." },
                 OutsideServices = [new("stripe", "Stripe rejects the API key.", "Check the key.")],
                 Disk = new(600, 1000, new Dictionary<string, long> { ["media"] = 300 }, 20),

@@ -1,7 +1,9 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.ReadModel;
 using MassTransit;
 using MassTransit.Testing;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -29,6 +31,14 @@ public sealed class ShowArticleTests : IAsyncLifetime
                 services.GetRequiredService<IBus>(),
                 new FakeTimeProvider(ArticleSamples.Noon),
                 NullLogger<ReadModelUpdater>.Instance
+            ))
+            .AddSingleton(services => new ReadModelSync(
+                services.GetRequiredService<ReadModelUpdater>(),
+                null!,
+                model,
+                new ConfigurationBuilder().Build(),
+                new(null!, new(NullLogger<BusConnectionMonitor>.Instance), TimeProvider.System),
+                NullLogger<ReadModelSync>.Instance
             ))
             .AddMassTransitTestHarness(TextWriter.Null, configurator => configurator.AddConsumer<ShowArticle>())
             .BuildServiceProvider(true);

@@ -88,6 +88,7 @@ public sealed class PublicNamesTests : IDisposable
 
     private static IEnumerable<string> ListQueues() =>
         from type in ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
+        where !type.IsAbstract
         from face in type.GetInterfaces()
         where face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IConsumer<>)
         let queue = KebabCaseEndpointNameFormatter.Instance.SanitizeName(type.Name)

@@ -192,7 +192,7 @@ internal sealed class SocialModel(SocialRig rig)
                     continue;
                 // After a restore, a lost record comes back with the follower's next run.
                 if (wasRestored)
-                    await rig.Get<ArticleFollower>().RunAsync(default);
+                    await rig.Get<SocialFollower>().RunAsync(default);
                 Assert.True(
                     await rig.ReadKillAsync(id, network) is { RemovedAt: null },
                     $"The kill report hides {id} on {network.Name}."

@@ -1,8 +1,11 @@
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Site.Social;
 using Broadsheet.Social;
 using Broadsheet.Social.Accounts;
@@ -117,12 +120,17 @@ internal sealed class SocialRig : IAsyncDisposable
             .AddSingleton<RenderingServiceClient>()
             .AddSingleton<TimelineClient>()
             .AddSingleton(new StorageClient(World, World.Time, null!, null!));
+        services
+            .AddSingleton(new SendingHold(() => false, []))
+            .AddSingleton<BusConnectionMonitor>()
+            .AddSingleton<FollowerContext>()
+            .AddSingleton<SocialFollower>();
         new SocialModule().AddComponents(services);
         process = services.BuildServiceProvider();
         await process.GetRequiredKeyedService<ConnectionStore>(Service).RunAsync(default);
         jobs =
         [
-            Get<ArticleFollower>(),
+            Get<SocialFollower>(),
             .. Enum.GetValues<SocialNetwork>()
                 .Select(network => ActivatorUtilities.CreateInstance<NetworkJob>(process, network)),
         ];

@@ -1,4 +1,4 @@
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Search.Indexing;
 using MassTransit;
 
@@ -11,12 +11,11 @@ namespace Broadsheet.Search.Engines.Lucene;
 internal sealed class LuceneExportSync(
     ISearchEngine engine,
     Lazy<ArticleIndex> index,
+    MissedEvents missed,
     IBus bus,
-    IHttpClientFactory clients,
-    BusConnectionMonitor connectionMonitor,
-    TimeProvider time,
+    FollowerContext context,
     ILogger<IndexExportSync> logger
-) : IndexExportSync(engine, bus, clients, connectionMonitor, time, logger)
+) : IndexExportSync(engine, missed, bus, context, logger)
 {
     /// <inheritdoc />
     protected override Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation) =>

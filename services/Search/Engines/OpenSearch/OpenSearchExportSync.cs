@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
-using Broadsheet.Hosting.Messaging;
+using Broadsheet.Hosting.Followers;
 using Broadsheet.Search.Indexing;
 using MassTransit;
 
@@ -19,49 +19,37 @@ internal sealed class OpenSearchExportSync(
     MissedEvents missed,
     DataFolder data,
     IBus bus,
-    IHttpClientFactory clients,
-    BusConnectionMonitor connectionMonitor,
-    TimeProvider time,
+    FollowerContext context,
     ILogger<OpenSearchExportSync> logger
-) : IndexExportSync(engine, bus, clients, connectionMonitor, time, logger)
+) : IndexExportSync(engine, missed, bus, context, logger)
 {
     // The count of missed events when the current run began, and when a run was last asked for.
     private long missedAtStart;
     private long missedAtWake;
+    private bool isPrepared;
 
     /// <inheritdoc />
     public override string? Problem =>
         monitor.Problem
-        ?? (missed.HasRemoval ? "Search is reading the changes that OpenSearch has missed from Storage." : null);
+        ?? (Missed.HasRemoval ? "Search is reading the changes that OpenSearch has missed from Storage." : null);
 
     /// <summary>The problem, or else a sentence if the index answers but lacks changes.</summary>
     public string? Warning =>
-        Problem ?? (missed.HasAny ? "OpenSearch has not taken some changes yet. Check its load and its disk." : null);
-
-    /// <inheritdoc />
-    protected override bool ConfirmsAll => missed.HasAny;
+        Problem ?? (Missed.HasAny ? "OpenSearch has not taken some changes yet. Check its load and its disk." : null);
 
     /// <inheritdoc />
     public override void BeginRebuild(RebuildRequested request) => monitor.RequestRebuild(request);
 
-    /// <inheritdoc />
-    protected override Task ExecuteAsync(CancellationToken stopping)
-    {
-        // Lucene's index gets no more kills and erasures. It would keep their text, and show it after a return.
-        if (Directory.Exists(data.Root) && data.TryLock() && Directory.Exists(data.GetFilePath("search")))
-            Directory.Delete(data.GetFilePath("search"), recursive: true);
-        monitor.Usable += CatchUp;
-        return base.ExecuteAsync(stopping);
-    }
-
     /// <summary>Waits until the index is complete, and returns its checkpoint.</summary>
     protected override async Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation)
     {
+        if (!isPrepared)
+            Prepare();
         while (true)
         {
             if (monitor.Problem is null && (await states.ReadAsync(address.Alias, cancellation)).Checkpoint is { } asOf)
             {
-                missedAtStart = missed.Count;
+                missedAtStart = Missed.Count;
                 return asOf;
             }
             await monitor.WaitForCheckAsync(cancellation);
@@ -77,16 +65,25 @@ internal sealed class OpenSearchExportSync(
             state => IsOutdated(state.Checkpoint) ? state with { Checkpoint = asOf } : null,
             cancellation
         );
-        missed.Settle(missedAtStart);
+        Missed.Settle(missedAtStart);
 
         bool IsOutdated(DateTimeOffset? checkpoint) => checkpoint < asOf || StoredTimes.IsAhead(checkpoint, asOf);
+    }
+
+    private void Prepare()
+    {
+        // Lucene's index gets no more kills and erasures. It would keep their text, and show it after a return.
+        if (Directory.Exists(data.Root) && data.TryLock() && Directory.Exists(data.GetFilePath("search")))
+            Directory.Delete(data.GetFilePath("search"), recursive: true);
+        monitor.Usable += CatchUp;
+        isPrepared = true;
     }
 
     // Readiness stays as it is, or an all-in-one site would lose its pages to an outage of search.
     private void CatchUp()
     {
-        var count = missed.Count;
-        if (missed.HasAny && count != missedAtWake)
+        var count = Missed.Count;
+        if (Missed.HasAny && count != missedAtWake)
             RequestSync(NotReadyReason!);
         missedAtWake = count;
     }

@@ -1,6 +1,5 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Followers;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Search.Indexing;
 
 namespace Broadsheet.Search.Engines.OpenSearch;
@@ -15,33 +14,33 @@ internal sealed class OpenSearchRebuild(
     OpenSearchIndexes indexes,
     IndexStateStore states,
     OpenSearchWriter writer,
-    IHttpClientFactory clients,
-    BusConnectionMonitor connectionMonitor,
-    TimeProvider time,
+    FollowerContext context,
     ILogger<OpenSearchRebuild> logger
-) : ExportSync<ArticlePublished>(clients, connectionMonitor, time, logger)
+) : ExportSync("search-rebuild", context, logger)
 {
     // The time for which a process that has crashed keeps the work after its last batch.
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
     private readonly string holder = Guid.NewGuid().ToString("N");
-    private readonly TimeProvider time = time;
-    private readonly ILogger logger = logger;
 
-    /// <summary>Stops, and lets another process go on at once.</summary>
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    /// <summary>None, because it follows no changes.</summary>
+    public override TimeSpan? Lag => null;
+
+    /// <summary>Lets another process go on at once.</summary>
+    public override async Task ReleaseAsync(CancellationToken cancellation)
     {
-        await base.StopAsync(cancellationToken);
         if (!monitor.IsRebuilding)
             return;
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(3), time);
-        Task release = states.TryChangeAsync(
+        await states.TryChangeAsync(
             address.NextAlias,
             state => state.Holder == holder ? state with { HeldUntil = default } : null,
-            limit.Token
+            cancellation
         );
-        await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    /// <summary>It has no consumer.</summary>
+    protected override Task ApplyAsync(IReadOnlyList<ArticlePublished> changes, CancellationToken cancellation) =>
+        Task.CompletedTask;
 
     /// <summary>Waits until this process has an index to fill. That has no checkpoint, so all is read.</summary>
     protected override async Task<DateTimeOffset?> GetCheckpointAsync(CancellationToken cancellation)
@@ -69,7 +68,7 @@ internal sealed class OpenSearchRebuild(
             batch,
             articles => writer.WriteAsync(address.NextAlias, articles, rewrite: false, cancellation),
             posts => writer.WritePostsAsync(address.NextAlias, posts, cancellation),
-            logger
+            Logger
         );
         await ChangeAsync(state => state with { Articles = state.Articles + batch.Count }, cancellation);
     }
@@ -102,7 +101,7 @@ internal sealed class OpenSearchRebuild(
         {
             return await states.TryChangeAsync(
                 address.NextAlias,
-                state => state.Holder == holder || state.HeldUntil < time.GetUtcNow() ? Hold(state) : null,
+                state => state.Holder == holder || state.HeldUntil < Context.Time.GetUtcNow() ? Hold(state) : null,
                 cancellation
             );
         }
@@ -126,5 +125,10 @@ internal sealed class OpenSearchRebuild(
             throw new IOException("Another process has taken over the rebuild, or its index was deleted");
     }
 
-    private IndexState Hold(IndexState state) => state with { Holder = holder, HeldUntil = time.GetUtcNow() + Lease };
+    private IndexState Hold(IndexState state) =>
+        state with
+        {
+            Holder = holder,
+            HeldUntil = Context.Time.GetUtcNow() + Lease,
+        };
 }

@@ -29,13 +29,14 @@ internal static class OpenSearchRegistration
             .AddSingleton(services => new MissedEvents(services.GetRequiredService<TimeProvider>(), isRemote: true))
             .AddSingleton<OpenSearchMonitor>()
             .AddHostedService(services => services.GetRequiredService<OpenSearchMonitor>())
-            .AddHostedService<OpenSearchRebuild>()
             .AddSingleton<IndexExportSync>(services => services.GetRequiredService<OpenSearchExportSync>())
             .AddSingleton(services => new RebuildSource(() =>
                 services.GetRequiredService<OpenSearchMonitor>().Rebuild
             ));
         builder.AddStartCheck(services => services.GetRequiredService<OpenSearchClient>());
-        builder.AddExportSync<OpenSearchExportSync, ArticlePublished>("index");
+
+        builder.AddExportSync<OpenSearchExportSync>("index");
+        builder.AddFollower<OpenSearchRebuild>();
         // Only a warning: another process would fare no better, and an all-in-one site still serves its pages.
         builder.AddOutsideService(
             new(

@@ -10,15 +10,7 @@ internal static class JobReport
 
     /// <summary>One line for each job: its last run in any process, or the one that keeps failing.</summary>
     public static IEnumerable<string> Describe(SiteState status) =>
-        ListJobs(status)
-            .Select(job =>
-                job switch
-                {
-                    { LastRunAt: not { } } => $"{job.Name}: has not run yet",
-                    { Error: null } => $"{job.Name}: ran at {Output.FormatTime(job.LastRunAt.Value)}",
-                    _ => $"{job.Name}: failed at {Output.FormatTime(job.LastRunAt.Value)}: {job.Error}",
-                }
-            );
+        ListJobs(status).Select(job => $"{job.Name}: {DescribeLag(job)}{DescribeLastRun(job)}");
 
     /// <summary>The jobs that keep failing, unless an outage explains that.</summary>
     public static IEnumerable<Trouble> FindTroubles(SiteState status) =>
@@ -32,10 +24,20 @@ internal static class JobReport
                     "Remove the cause; the job is repeated automatically."
                 ));
 
+    private static string DescribeLag(JobStatus job) => job.LagSeconds is { } seconds ? $"{seconds} s behind, " : "";
+
+    private static string DescribeLastRun(JobStatus job) =>
+        job switch
+        {
+            { LastRunAt: not { } } => "has not run yet",
+            { Error: null } => $"ran at {Output.FormatTime(job.LastRunAt.Value)}",
+            _ => $"failed at {Output.FormatTime(job.LastRunAt.Value)}: {job.Error}",
+        };
+
     private static IEnumerable<JobStatus> ListJobs(SiteState status) =>
         status
             .Processes.Where(process => process.Status != "silent")
             .SelectMany(process => process.Jobs)
-            .GroupBy(job => job.Name, (_, runs) => runs.MaxBy(run => (run.Failures, run.LastRunAt))!)
+            .GroupBy(job => job.Name, (_, runs) => runs.MaxBy(run => (run.Failures, run.LagSeconds, run.LastRunAt))!)
             .OrderBy(job => job.Name, StringComparer.Ordinal);
 }

@@ -38,18 +38,18 @@ public sealed class ExportReader(HttpResponseMessage response) : IDisposable
         );
 
     /// <summary>The lines in batches, which may be empty. Each has the cursor that follows it, if any.</summary>
-    public async IAsyncEnumerable<(IReadOnlyList<T> Lines, string? Cursor)> ReadBatchesAsync<T>(
+    public async IAsyncEnumerable<(IReadOnlyList<ArticlePublished> Lines, string? Cursor)> ReadBatchesAsync(
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var batch = new List<T>();
+        var batch = new List<ArticlePublished>();
         using var lines = new StreamReader(await response.Content.ReadAsStreamAsync(cancellation));
         while (await lines.ReadLineAsync(cancellation) is { } line)
         {
             var cursor = line.StartsWith('"') ? JsonSerializer.Deserialize<string>(line) : null;
             if (cursor is null)
                 batch.Add(
-                    JsonSerializer.Deserialize<T>(line, JsonDefaults.Options)
+                    JsonSerializer.Deserialize<ArticlePublished>(line, JsonDefaults.Options)
                         ?? throw new JsonException("Storage's export has an empty line.")
                 );
             if (cursor is null && batch.Count < BatchSize)

@@ -1,42 +1,21 @@
-using System.Globalization;
 using System.Text.Json;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Broadsheet.Hosting.Followers;
 
 /// <summary>
-/// Keeps data that a service derives from Storage complete even if events are lost. It reads Storage's export (<c>GET
-/// /articles/export?since=</c>, one JSON object a line, Storage's clock in the header <c>As-Of</c>): all of it if the
-/// service has no data yet, else the changes since the last complete run. It runs at the start, when the bus is back,
-/// every three seconds while the bus is away, and every ten minutes. Events keep coming during a run; versions make the
-/// two safe together. A read of everything saves its progress, and resumes after a failure or a restart.
+/// A follower for data that a service derives from all articles, and can therefore rebuild. It reads the whole export
+/// if the service has no data yet, or if an operator asks for it. That read saves its progress, and resumes after a
+/// failure or a restart. Events keep coming meanwhile; versions make the two safe together.
 /// </summary>
-/// <typeparam name="T">A line of the export.</typeparam>
-public abstract partial class ExportSync<T>(
-    IHttpClientFactory clients,
-    BusConnectionMonitor bus,
-    TimeProvider time,
-    ILogger logger
-) : BackgroundService, IBackgroundJob
+public abstract partial class ExportSync : ArticleFollower
 {
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan IntervalWhileCutOff = TimeSpan.FromSeconds(3);
 
-    // Larger than any clock difference among Storage's processes.
-    private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
-
-    // A checkpoint in the future says nothing about the time since the clock was corrected.
-    private static readonly TimeSpan OverlapAfterJump = TimeSpan.FromDays(7);
-
-    private readonly JobTimer timer = new(time);
-    private readonly CutOffTimer cutOff = new(time);
-    private long syncedAt = time.GetTimestamp();
+    private readonly CutOffTimer cutOff;
     private bool hasCheckpoint;
     private string? progressInMemory;
 
@@ -47,6 +26,20 @@ public abstract partial class ExportSync<T>(
     private volatile RebuildRequested? requested;
     private RebuildRequested? answered;
 
+    /// <param name="name">Its name as a job.</param>
+    /// <param name="context">The services of the process.</param>
+    /// <param name="logger">Takes the progress of a rebuild.</param>
+    protected ExportSync(string name, FollowerContext context, ILogger logger)
+        : base(name, context)
+    {
+        Logger = logger;
+        cutOff = new(context.Time);
+        context.Bus.Restored += cutOff.OnBusRestored;
+        context.Bus.Lost += cutOff.OnBusLost;
+        if (context.Bus.IsConnected)
+            cutOff.OnBusRestored();
+    }
+
     /// <summary>The progress of the latest rebuild that an operator has asked for, or null.</summary>
     public RebuildProgress? Rebuild { get; private set; }
 
@@ -56,9 +49,13 @@ public abstract partial class ExportSync<T>(
     /// <summary>Whether the first attempt to read what has changed while the process was down has not ended.</summary>
     public bool IsCatchingUp { get; private set; } = true;
 
+    protected ILogger Logger { get; }
+
+    /// <inheritdoc />
+    protected override bool HasWork => HasFailed;
+
     /// <summary>Whether the broker has long been away, and the last complete run began more than a time ago.</summary>
-    public bool IsCutOff(TimeSpan maxLag) =>
-        cutOff.IsExpired && time.GetElapsedTime(Volatile.Read(ref syncedAt)) > maxLag;
+    public bool IsCutOff(TimeSpan maxLag) => cutOff.IsExpired && TimeSinceCatchUp > maxLag;
 
     /// <summary>Starts a run now instead of at the next interval, because the service has lost its data.</summary>
     /// <param name="missing">The reason to report until the run is complete.</param>
@@ -66,7 +63,7 @@ public abstract partial class ExportSync<T>(
     {
         NotReadyReason = missing;
         isProgressVoid = true;
-        timer.Wake();
+        Wake();
     }
 
     /// <summary>
@@ -77,7 +74,7 @@ public abstract partial class ExportSync<T>(
     {
         Rebuild = new(request);
         requested = request;
-        timer.Wake();
+        Wake();
     }
 
     /// <summary>
@@ -89,7 +86,11 @@ public abstract partial class ExportSync<T>(
     /// Stores a batch and ignores versions that are already there. If <paramref name="rebuilding"/>, it also writes
     /// those again, but never over a newer one, and no receipts are expected.
     /// </summary>
-    protected abstract Task ApplyBatchAsync(IReadOnlyList<T> batch, bool rebuilding, CancellationToken cancellation);
+    protected abstract Task ApplyBatchAsync(
+        IReadOnlyList<ArticlePublished> batch,
+        bool rebuilding,
+        CancellationToken cancellation
+    );
 
     /// <summary>Saves that a run was complete.</summary>
     protected abstract Task SaveCheckpointAsync(DateTimeOffset asOf, CancellationToken cancellation);
@@ -118,56 +119,23 @@ public abstract partial class ExportSync<T>(
         return Task.CompletedTask;
     }
 
-    /// <inheritdoc />
-    public bool IsIdle => timer.IsWaiting;
-
-    /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stopping)
+    private protected sealed override async Task<bool> CatchUpAsync(CancellationToken stopping)
     {
-        using var untraced = Telemetry.SuppressTraces();
-        bus.Restored += timer.Wake;
-        bus.Restored += cutOff.OnBusRestored;
-        bus.Lost += timer.Wake;
-        bus.Lost += cutOff.OnBusLost;
-        if (bus.IsConnected)
-            cutOff.OnBusRestored();
         try
         {
-            var failures = 0;
-            while (true)
-            {
-                try
-                {
-                    var startedAt = time.GetTimestamp();
-                    await SyncOnceAsync(stopping);
-                    Volatile.Write(ref syncedAt, startedAt);
-                    NotReadyReason = null;
-                    failures = 0;
-                    await timer.WaitAsync(bus.IsConnected ? Interval : IntervalWhileCutOff, stopping);
-                }
-                catch (Exception exception) when (!stopping.IsCancellationRequested)
-                {
-                    IsCatchingUp = false;
-                    // Data from an earlier run is served while Storage is away.
-                    if (hasCheckpoint)
-                        NotReadyReason = null;
-                    if (Rebuild is { IsDone: false } unfinished)
-                        Rebuild = unfinished with { Error = exception.Message };
-                    if (++failures <= 2)
-                        Log.Failed(logger, exception);
-                    await Task.Delay(
-                        Backoff.GetPause(failures, TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(10)),
-                        time,
-                        stopping
-                    );
-                }
-            }
+            await SyncOnceAsync(stopping);
+            NotReadyReason = null;
+            return true;
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
-        finally
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
-            bus.Restored -= timer.Wake;
-            bus.Lost -= timer.Wake;
+            IsCatchingUp = false;
+            // Data from an earlier run is served while Storage is away.
+            if (hasCheckpoint)
+                NotReadyReason = null;
+            if (Rebuild is { IsDone: false } unfinished)
+                Rebuild = unfinished with { Error = exception.Message };
+            throw;
         }
     }
 
@@ -196,7 +164,7 @@ public abstract partial class ExportSync<T>(
             await ReadChangesAsync(asOf, stopping);
         answered = progress.Request ?? answered;
         Report(progress.Request, rebuild => rebuild with { Articles = done, IsDone = true });
-        Log.Rebuilt(logger, done);
+        Log.Rebuilt(Logger, done);
     }
 
     // The read of everything that is due, saved so that a restart finds it. Null if none is.
@@ -224,15 +192,12 @@ public abstract partial class ExportSync<T>(
 
     private async Task ReadChangesAsync(DateTimeOffset since, CancellationToken stopping)
     {
-        var from = (since - Overlap).ToString("O", CultureInfo.InvariantCulture);
-        using var export = await ExportReader.OpenAsync(clients, QueryString.Create("since", from), stopping);
-        await foreach (var (lines, _) in export.ReadBatchesAsync<T>(stopping))
-            if (lines.Count > 0)
-                await ApplyBatchAsync(lines, rebuilding: false, stopping);
-        if (StoredTimes.IsAhead(since - Overlap, export.AsOf))
-            await ReadChangesAsync(export.AsOf - OverlapAfterJump, stopping);
-        else
-            await SaveCheckpointAsync(export.AsOf, stopping);
+        var asOf = await ReadChangesAsync(
+            since,
+            (lines, _) => ApplyBatchAsync(lines, rebuilding: false, stopping),
+            stopping
+        );
+        await SaveCheckpointAsync(asOf, stopping);
     }
 
     private async Task<(DateTimeOffset AsOf, int Articles)> ReadAllAsync(
@@ -241,7 +206,7 @@ public abstract partial class ExportSync<T>(
     )
     {
         using var export = await ExportReader.OpenAsync(
-            clients,
+            Context.Clients,
             QueryString.Create("cursor", progress.Cursor ?? ""),
             stopping
         );
@@ -249,12 +214,12 @@ public abstract partial class ExportSync<T>(
         if (total is null || progress.Cursor is null)
             progress = new(progress.Request, export.AsOf);
         else
-            Log.Resumed(logger, progress.Articles);
+            Log.Resumed(Logger, progress.Articles);
         await BeginFullReadAsync(isResumed: progress.Cursor is not null, stopping);
-        var (count, saved, savedAt) = (progress.Articles, progress, time.GetTimestamp());
+        var (count, saved, savedAt) = (progress.Articles, progress, Context.Time.GetTimestamp());
         try
         {
-            await foreach (var (lines, cursor) in export.ReadBatchesAsync<T>(stopping))
+            await foreach (var (lines, cursor) in export.ReadBatchesAsync(stopping))
             {
                 if (lines.Count > 0)
                     await ApplyBatchAsync(lines, rebuilding: true, stopping);
@@ -268,17 +233,17 @@ public abstract partial class ExportSync<T>(
                         + (total >= count ? $", of about {total}" : "");
                 if (cursor is not null)
                     progress = progress with { Cursor = cursor, Articles = count };
-                if (time.GetElapsedTime(savedAt) < SaveInterval)
+                if (Context.Time.GetElapsedTime(savedAt) < SaveInterval)
                     continue;
                 await SaveAsync(progress, stopping);
-                (saved, savedAt) = (progress, time.GetTimestamp());
-                Log.Progress(logger, count);
+                (saved, savedAt) = (progress, Context.Time.GetTimestamp());
+                Log.Progress(Logger, count);
             }
         }
         catch (Exception) when (progress != saved && !isProgressVoid)
         {
             // If the service's own store has failed, so does this, and the earlier progress stays.
-            using var limit = new CancellationTokenSource(SaveInterval, time);
+            using var limit = new CancellationTokenSource(SaveInterval, Context.Time);
             await SaveAsync(progress, limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
@@ -299,12 +264,6 @@ public abstract partial class ExportSync<T>(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Could not read Storage's export; retrying until it answers"
-        )]
-        public static partial void Failed(ILogger logger, Exception exception);
-
         [LoggerMessage(Level = LogLevel.Information, Message = "Reading Storage's export: {Count} articles so far")]
         public static partial void Progress(ILogger logger, int count);
 

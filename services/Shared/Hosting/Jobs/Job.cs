@@ -6,6 +6,9 @@ public abstract class Job(JobSchedule schedule) : IBackgroundJob
     /// <inheritdoc />
     public bool IsIdle => !schedule.IsEnabled || schedule.IsMonitor || (Timer?.IsWaiting == true && !HasWork);
 
+    /// <summary>The time by which it is behind the changes that it follows; null if it follows none.</summary>
+    public virtual TimeSpan? Lag => null;
+
     internal JobSchedule Schedule => schedule;
 
     internal JobTimer? Timer { get; set; }

@@ -36,7 +36,11 @@ internal sealed partial class JobRunner(
 
     /// <summary>The last run of each job, by name.</summary>
     public IReadOnlyList<JobStatus> ListStatuses() =>
-        [.. statuses.Values.OrderBy(job => job.Name, StringComparer.Ordinal)];
+        [
+            .. statuses
+                .Select(job => job.Value with { LagSeconds = (int?)job.Key.Lag?.TotalSeconds })
+                .OrderBy(job => job.Name, StringComparer.Ordinal),
+        ];
 
     public Task StartedAsync(CancellationToken cancellationToken)
     {

@@ -101,22 +101,26 @@ public static class BusRegistration
 
     /// <summary>
     /// Adds a consumer that receives every event in every process, on a queue that ends with the process's connection.
-    /// The service must fetch the events that it missed (<see cref="ExportSync{T}"/>) or do without them. All other
+    /// The service must fetch the events that it missed (<c>ArticleFollower</c>) or do without them. All other
     /// consumers share one durable queue among the processes of their service.
     /// </summary>
-    public static IConsumerRegistrationConfigurator<T> AddConsumerPerProcess<T>(this IBusRegistrationConfigurator bus)
-        where T : class, IConsumer
-    {
-        var consumer = bus.AddConsumer<T>();
-        // An id for each queue and not for the process, so that one process can host the same consumer twice.
-        consumer.Endpoint(endpoint => endpoint.InstanceId = ProcessPrefix + Guid.NewGuid().ToString("N")[..IdLength]);
-        return consumer;
-    }
+    public static void AddConsumerPerProcess<T>(
+        this IBusRegistrationConfigurator bus,
+        Action<IEndpointRegistrationConfigurator>? configure = null
+    )
+        where T : class, IConsumer =>
+        bus.AddConsumer<T>()
+            .Endpoint(endpoint =>
+            {
+                // An id for each queue and not for the process, so that one process can host the same consumer twice.
+                endpoint.InstanceId = ProcessPrefix + Guid.NewGuid().ToString("N")[..IdLength];
+                configure?.Invoke(endpoint);
+            });
 
     /// <summary>
     /// Adds a consumer that fills a store whose shape changes between releases. Each shape has its own durable queue,
     /// so during an upgrade the old and the new store both get every event. An unused queue expires, so the service
-    /// must fetch the events that it missed (<see cref="ExportSync{T}"/>).
+    /// must fetch the events that it missed (<c>ArticleFollower</c>).
     /// </summary>
     public static void AddConsumerPerShape<T>(this IBusRegistrationConfigurator bus, string shape)
         where T : class, IConsumer

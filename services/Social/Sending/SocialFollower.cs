@@ -1,7 +1,7 @@
 using Broadsheet.Clients.Storage;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Followers;
-using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Posts;
@@ -9,63 +9,31 @@ using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Social.Sending;
 
-/// <summary>
-/// Finds new articles for each account, and makes the posts of changed articles due. It reads Storage's export instead
-/// of events: no change can be lost, and a site without accounts needs no queue.
-/// </summary>
-internal sealed class ArticleFollower(
+/// <summary>Finds new articles for each account, and makes the posts of changed articles due.</summary>
+internal sealed class SocialFollower(
     AccountDirectory accounts,
     SocialPostStore posts,
-    IHttpClientFactory clients,
     TimelineClient timelines,
+    SendingHold hold,
     IOptions<SiteOptions> site,
-    TimeProvider time
-) : Job(new(Name, TimeSpan.FromSeconds(2)) { IsPolling = true, IsRoutine = true })
+    FollowerContext context
+) : RecipientFollower<SocialAccount>(Name, context)
 {
     public const string Name = "social-articles";
-
-    /// <summary>Larger than any difference between the clocks of the processes and the networks.</summary>
-    public static readonly TimeSpan Overlap = TimeSpan.FromMinutes(5);
-
-    private static readonly TimeSpan ShortOverlap = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan CheckpointInterval = TimeSpan.FromMinutes(2);
 
     // An article that is older when it arrives is a feed's backlog, or somebody's archive.
     private static readonly TimeSpan MaxAge = TimeSpan.FromHours(3);
     private static readonly TimeSpan MaxBreakingAge = TimeSpan.FromDays(1);
 
-    private DateTimeOffset? readUntil;
+    protected override TimeSpan LookBackAfterJump => MaxAge;
 
-    public override async Task RunAsync(CancellationToken stopping)
+    public override async Task<IReadOnlyList<SocialAccount>> ListAsync(CancellationToken cancellation)
     {
-        var connected = await accounts.ResumeAsync(null, stopping);
-        if (connected.Count == 0)
-            return;
-        var checkpoint = connected.Min(account => account.CaughtUp);
-        var isThorough = readUntil is null || (time.Now() - checkpoint).Duration() > CheckpointInterval;
-        if (StoredTimes.IsAhead(checkpoint, time.Now()))
-            checkpoint = time.Now() - MaxAge;
-        var since = isThorough ? checkpoint - Overlap : readUntil!.Value - ShortOverlap;
-
-        using var export = await ExportReader.OpenAsync(
-            clients,
-            QueryString.Create("since", since.ToString("O")),
-            stopping
-        );
-        await foreach (var batch in export.ReadBatchesAsync<ArticlePublished>(stopping))
-        {
-            var articles = batch.Lines.Where(line => line.Posts is null).Select(line => line.Article).ToList();
-            if (articles.Count > 0)
-                await FollowAsync(articles, connected, since, stopping);
-        }
-        readUntil = export.AsOf;
-        // Closing a gap moves a checkpoint back, which must not be undone.
-        foreach (var account in isThorough ? connected : [])
-            await accounts.Records.ChangeAsync(
-                account.Id,
-                known => known.CaughtUp == account.CaughtUp ? known with { CaughtUp = export.AsOf } : known,
-                stopping
-            );
+        if (!hold.IsOn)
+            return await accounts.ResumeAsync(null, cancellation);
+        // The job then waits for the end of the hold, and catches up at once.
+        Wake();
+        return [];
     }
 
     /// <summary>Whether an article has become news for an account since a time.</summary>
@@ -87,13 +55,30 @@ internal sealed class ArticleFollower(
         return start - date < (start > timeline.Released ? MaxBreakingAge : MaxAge);
     }
 
-    private async Task FollowAsync(
-        List<Article> articles,
-        List<SocialAccount> connected,
-        DateTimeOffset since,
+    protected override DateTimeOffset GetPosition(SocialAccount account) => account.CaughtUp;
+
+    // Closing a gap moves a position back, which must not be undone.
+    protected override Task SavePositionAsync(
+        SocialAccount account,
+        DateTimeOffset position,
+        CancellationToken stopping
+    ) =>
+        accounts.Records.ChangeAsync(
+            account.Id,
+            known => known.CaughtUp == account.CaughtUp ? known with { CaughtUp = position } : known,
+            stopping
+        );
+
+    protected override async Task ApplyAsync(
+        IReadOnlyList<SocialAccount> connected,
+        IReadOnlyList<ArticlePublished> changes,
+        DateTimeOffset? exportedAt,
         CancellationToken stopping
     )
     {
+        var now = exportedAt ?? Context.Time.Now();
+        var articles = changes.Where(change => change.Posts is null).Select(change => change.Article).ToList();
+
         var known = (await posts.ListAsync(articles.Select(article => article.Id), stopping)).ToLookup(post =>
             post.ArticleId
         );
@@ -115,7 +100,10 @@ internal sealed class ArticleFollower(
         var found = await timelines.ListAsync(candidates.Select(article => article.Id), stopping).RequireAsync();
         foreach (var timeline in found)
         foreach (var article in candidates.Where(article => article.Id == timeline.Id))
-        foreach (var account in ListTakers(article).Where(account => IsNews(article, timeline, account, since)))
+        foreach (
+            var account in ListTakers(article)
+                .Where(account => IsNews(article, timeline, account, GetStart(account.CaughtUp, now)))
+        )
         {
             var marked =
                 timeline.BreakingSince > timeline.Released && account.Mode == PostingMode.Breaking
