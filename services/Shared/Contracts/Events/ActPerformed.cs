@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A key has done something that belongs in the audit log. It has no words of an article.</summary>
+[SentBy("Admin", "Audience", "Ingestion", "Publication", "Social")]
 public sealed record ActPerformed
 {
     /// <summary>Identifies the act, and sorts by its time.</summary>

@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Receipt: a Search process finds (or, after a withdrawal, no longer finds) this version.</summary>
+[SentBy("Search")]
 public sealed record ArticleIndexed
 {
     /// <summary>Id of the article.</summary>

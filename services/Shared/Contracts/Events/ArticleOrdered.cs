@@ -4,6 +4,7 @@ namespace Broadsheet.Contracts;
 /// An operator has given an order on a stored article: a kill, a revival or a place on the home page. Ingestion repeats
 /// it until <see cref="ArticleStored"/> answers. Exactly one of the orders is set.
 /// </summary>
+[SentBy("Ingestion")]
 public sealed record ArticleOrdered
 {
     /// <summary>Identifies this order; the same in every repetition.</summary>

@@ -2,6 +2,7 @@ namespace Broadsheet.Contracts;
 
 /// <summary>A public version of an article, as a line of the export has it.</summary>
 /// <remarks>It is also the event by which Storage announces a new version that readers should see.</remarks>
+[SentBy("Storage")]
 public sealed record ArticlePublished
 {
     /// <summary>The whole article with version and path.</summary>

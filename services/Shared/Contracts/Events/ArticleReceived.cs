@@ -8,6 +8,7 @@ namespace Broadsheet.Contracts;
 /// <summary>
 /// Ingestion has accepted an article and asks Storage to store it. Repeated until <see cref="ArticleStored"/> answers.
 /// </summary>
+[SentBy("Ingestion")]
 public sealed record ArticleReceived
 {
     /// <summary>Id of the acceptance; the same in every repetition.</summary>

@@ -4,6 +4,7 @@ namespace Broadsheet.Contracts;
 /// Receipt: a process no longer serves a withdrawn article. Search and gateways send it, because each of their
 /// processes has data of its own.
 /// </summary>
+[SentBy("Admin", "Gateway", "Search", "Webhooks")]
 public sealed record ArticleRemoved
 {
     /// <summary>Id of the article, or the <see cref="PictureTag"/> of a picture.</summary>

@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Receipt: Storage holds the article or a newer one, so Ingestion may forget this acceptance.</summary>
+[SentBy("Storage")]
 public sealed record ArticleStored
 {
     /// <summary>Id from the <see cref="ArticleReceived"/> that it answers.</summary>

@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Receipt: Rendering shows (or, after a withdrawal, no longer shows) this version.</summary>
+[SentBy("Rendering")]
 public sealed record ArticleVisible
 {
     /// <summary>Id of the article.</summary>

@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Storage has a new version in which the article is withdrawn.</summary>
+[SentBy("Storage")]
 public sealed record ArticleWithdrawn
 {
     /// <summary>The whole article, with the status "withdrawn".</summary>

@@ -4,6 +4,7 @@ namespace Broadsheet.Contracts;
 /// The requests for articles that a gateway has answered in the last 24 hours. Each gateway repeats its whole state, so
 /// a lost event does no harm. It holds nothing about readers.
 /// </summary>
+[SentBy("Gateway")]
 public sealed record ArticlesRead
 {
     /// <summary>Name of the gateway's process, drawn at its start.</summary>

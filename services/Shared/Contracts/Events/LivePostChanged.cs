@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Storage has a new revision of a post of a live blog: a new, changed or withdrawn one.</summary>
+[SentBy("Storage")]
 public sealed record LivePostChanged
 {
     /// <summary>The whole post with its revision; without text if it is withdrawn.</summary>

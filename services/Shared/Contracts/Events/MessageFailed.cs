@@ -4,6 +4,7 @@ namespace Broadsheet.Contracts;
 /// A consumer has given up on a message after its last attempt. Ingestion stores it for operators, who can have it sent
 /// again once the cause is gone.
 /// </summary>
+[SentBy]
 public sealed record MessageFailed
 {
     /// <summary>Name of the consumer's queue.</summary>

@@ -4,6 +4,7 @@ namespace Broadsheet.Contracts;
 /// The states of all mirrors: which are switched on, and which can be reached. The newest event replaces all earlier
 /// ones.
 /// </summary>
+[SentBy("Publication")]
 public sealed record MirrorsChanged
 {
     /// <summary>Every configured mirror.</summary>

@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Pages have changed. Every gateway evicts the pages with these tags.</summary>
+[SentBy("Admin", "Audience", "Rendering", "Storage")]
 public sealed record PagesChanged
 {
     /// <summary>

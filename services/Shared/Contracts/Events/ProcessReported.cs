@@ -3,6 +3,7 @@ namespace Broadsheet.Contracts;
 /// <summary>
 /// Report of a running process that has pages or an index of its own. It is repeated every ten seconds.
 /// </summary>
+[SentBy("Gateway", "Search")]
 public sealed record ProcessReported
 {
     /// <summary>The service: <c>search</c>, <c>gateway</c> or <c>cdn</c>.</summary>

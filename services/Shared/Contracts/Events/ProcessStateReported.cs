@@ -3,6 +3,7 @@ namespace Broadsheet.Contracts;
 /// <summary>
 /// The health of a running process, for <c>broadsheet status</c>. Every process repeats it every ten seconds.
 /// </summary>
+[SentBy]
 public sealed record ProcessStateReported
 {
     /// <summary>The program: the name of a service, <c>gateway</c> or <c>all-in-one</c>.</summary>

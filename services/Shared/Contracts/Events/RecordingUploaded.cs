@@ -4,6 +4,7 @@ namespace Broadsheet.Contracts;
 /// A recording waits for a Transcoder. Storage sends it. It only saves time, because Transcoders also ask for work at
 /// intervals.
 /// </summary>
+[SentBy("Storage")]
 public sealed record RecordingUploaded
 {
     /// <summary>Id of the recording.</summary>

@@ -1,6 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>Site records have changed. Every process takes those that are newer than its own.</summary>
+[SentBy("Publication")]
 public sealed record SiteRecordsChanged
 {
     /// <summary>The new state of each record.</summary>
