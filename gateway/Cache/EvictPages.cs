@@ -11,6 +11,7 @@ namespace Broadsheet.Gateway.Cache;
 /// rendering, and notifies the CDN and open pages. Confirms withdrawn articles and pictures with a receipt. Every
 /// process gets its own copy of the event.
 /// </summary>
+[CatchUp(By = nameof(PageCache))]
 internal sealed class EvictPages(
     PageCache cache,
     PictureCache pictures,

@@ -5,6 +5,7 @@ using MassTransit;
 namespace Broadsheet.Webhooks;
 
 /// <summary>Notes changed lists, whose feeds are then delivered to their subscribers.</summary>
+[CatchUp(NotNeeded = "The next change of a list delivers its whole feed.")]
 internal sealed class NoteChangedFeeds(DeliveryWorker worker, IBus bus, TimeProvider time) : IConsumer<PagesChanged>
 {
     public async Task Consume(ConsumeContext<PagesChanged> context)

@@ -3,11 +3,13 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using MassTransit;
 
 namespace Broadsheet.Admin.FailedMessages;
 
 /// <summary>Stores the messages that the consumers of all services have given up.</summary>
+[CatchUp(NotNeeded = "The consumer that gave up has its own catch-up.")]
 internal sealed partial class RecordFailedMessage(IFailedMessageStore store, ILogger<RecordFailedMessage> logger)
     : IConsumer<MessageFailed>
 {

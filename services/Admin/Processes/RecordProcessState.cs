@@ -1,11 +1,13 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using MassTransit;
 
 namespace Broadsheet.Admin.Processes;
 
 /// <summary>Records the state that a process reports.</summary>
+[CatchUp(By = "ProcessStateReporter")]
 internal sealed class RecordProcessState(ProcessRegistry registry, ModuleCatalog modules)
     : IConsumer<ProcessStateReported>
 {

@@ -1,9 +1,11 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using MassTransit;
 
 namespace Broadsheet.Admin.Removals;
 
 /// <summary>Records which processes run, and which of them no longer serve a withdrawn article.</summary>
+[CatchUp(By = nameof(KillReportReader))]
 internal sealed class RecordRemovals(IRemovalStore store, PurgeQueue purges)
     : IConsumer<ArticleRemoved>,
         IConsumer<EventBatch<ArticleRemoved>>,

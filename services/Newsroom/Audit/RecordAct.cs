@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Stores.Documents;
 using MassTransit;
@@ -6,6 +7,7 @@ using MassTransit;
 namespace Broadsheet.Newsroom.Audit;
 
 /// <summary>Writes the acts of API keys into the audit log.</summary>
+[CatchUp(NotNeeded = "The act is done, and versions of articles and settings name their author too.")]
 internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsumer<ActPerformed>
 {
     public Task Consume(ConsumeContext<ActPerformed> context)

@@ -1,9 +1,11 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using MassTransit;
 
 namespace Broadsheet.Publication.Reads;
 
 /// <summary>Stores the gateways' counts by day.</summary>
+[CatchUp(NotNeeded = "The counts are estimates.")]
 internal sealed class RecordReads(ReadStore reads) : IConsumer<ArticlesRead>
 {
     /// <inheritdoc />

@@ -6,6 +6,7 @@ using MassTransit;
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Executes operators' orders on stored articles and publishes a receipt for each.</summary>
+[CatchUp(By = "Outbox")]
 internal sealed class ExecuteOrder(
     IArticleStore store,
     ArticleEditor editor,

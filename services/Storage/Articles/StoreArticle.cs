@@ -6,6 +6,7 @@ using MassTransit;
 namespace Broadsheet.Storage.Articles;
 
 /// <summary>Stores received articles, announces new versions and publishes a receipt for each article.</summary>
+[CatchUp(By = "Outbox")]
 internal sealed class StoreArticle(
     ArticleEditor editor,
     DuplicateResolver duplicates,

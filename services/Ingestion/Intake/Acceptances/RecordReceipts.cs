@@ -1,9 +1,11 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using MassTransit;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
 
 /// <summary>Records the progress of articles, and deletes acceptances that Storage has confirmed.</summary>
+[CatchUp(By = nameof(Outbox))]
 internal sealed class RecordReceipts(IAcceptanceStore store, ReceiptRecorder recorder)
     : IConsumer<ArticleStored>,
         IConsumer<ArticleIndexed>,
