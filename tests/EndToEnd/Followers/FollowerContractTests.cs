@@ -134,6 +134,30 @@ public sealed class FollowerContractTests : IAsyncLifetime
         await AssertAsync(Killed);
     }
 
+    // Release 0.6 kept a position in each webhook and social account, and none in fronts.
+    [Fact]
+    public async Task The_positions_of_the_last_release_are_continued_without_sending_anything_again()
+    {
+        var position = site.Now;
+        await PublishAsync();
+        await site.AdvanceAsync(CatchUp);
+        site.Trap.IsSet = true;
+        await KillAsync();
+        await AssertAsync(Published);
+        var webhookId = (await ApiCall.SendAsync(site, "GET /api/webhooks"))["0.id"]!;
+        await site.Server.StopAsync();
+        new RawRecords(site, "ingestion", "subscribers", webhookId).Change(record => record["caughtUp"] = position);
+        new RawRecords(site, "ingestion", "socialAccounts", account.Id!).Change(record =>
+            record["caughtUp"] = position
+        );
+        new RawRecords(site, "ingestion", "fronts", "home").Change(record => Assert.True(record.Remove("caughtUp")));
+        site.SkipTime(TimeSpan.FromDays(2));
+
+        await site.RestartAsync();
+
+        await AssertAsync(Killed);
+    }
+
     [Theory]
     [InlineData(30)]
     [InlineData(-30)]

@@ -23,11 +23,17 @@ internal sealed class RawRecords(OneProcessSite site, string service, string tab
     }
 
     /// <summary>Adds a field to the objects at paths like <c>article.pictures.0</c>. Its value is the path.</summary>
-    public void Plant(params string[] paths)
+    public void Plant(params string[] paths) =>
+        Change(record =>
+        {
+            foreach (var path in paths)
+                Find(record, path)![Field] = path;
+        });
+
+    public void Change(Action<JsonObject> change)
     {
         var record = Read();
-        foreach (var path in paths)
-            Find(record, path)![Field] = path;
+        change(record.AsObject());
         if (table == "siteRecords")
             record["value"] = record["value"]!.ToJsonString();
         if (Collection is { } collection)
