@@ -35,6 +35,25 @@ jobs:
             tests/out/*.txt
             tests/out/**/*.log
 
+  # The dev container, with a test of each tool that it adds. Apple's processors need its arm64 variant.
+  devcontainer:
+    if: github.event_name == 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: docker build --tag broadsheet-dev .devcontainer
+      - run: >-
+          docker run --rm --init --volume "$PWD:/source:ro" broadsheet-dev sh -ec
+          'ffmpeg -version; chromium-headless-shell --version; cp -r /source /tmp/checkout;
+          /tmp/checkout/tests/run --module Storage'
+
   # The number of shards follows the number of tests, which only a build can tell.
   plan:
     runs-on: ubuntu-24.04
