@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # tests/run sets the options.
-# Part of tests/run: the formatter, the linters, and the checks of logs and packages. Each counts as one test.
+# Part of tests/run: the formatter, the linters, and the checks of logs, modules and packages. Each counts as one
+# test.
 
 # run_check REMEDY COMMAND …
 run_check() {
@@ -63,6 +64,12 @@ run_checks() {
     run_lint workflows actionlint "No actionlint on PATH: install it, or micromamba."
   ! has node || eslint=tests/client/node_modules/.bin/eslint
   run_lint javascript "$eslint" "No ESLint: install Node.js 20.19 or later, with npm."
+}
+
+check_modules() {
+  announce "compiling the unit tests of each module"
+  run_check "Add the missing reference or file to its project in tests/Modules, as CONTRIBUTING.md describes." \
+    dotnet build tests/Modules/All.proj -c "$configuration" -v quiet -p:CompileOnly=true
 }
 
 # Building the packages compiles the product twice more, so only --long does that.

@@ -13,13 +13,16 @@ stop_programs() {
 build_tests() {
   local target=Broadsheet.slnx analysers=true
   if [ "$build" = 0 ] || ! wants unit stores endtoend browser; then return; fi
-  if [ ${#parts[@]} = 1 ]; then
+  if [ -n "$module" ]; then
+    target=tests/Modules/$module.csproj
+  elif [ ${#parts[@]} = 1 ]; then
     target=tests/${projects[${parts[0]}]}
   elif [ "$level" = quick ]; then
     target=tests/Quick.slnf
   fi
   # Analysers take much of a build's time. CI has them from its first build, so that it compiles each project once.
   if [[ $level = quick || (-n $filter && -z $given_level) ]] && ! is_ci; then analysers=false; fi
+  [[ -z $module || $configuration = Release ]] || analysers=false
   announce "building $target (a few minutes the first time)"
   dotnet build "$target" -c "$configuration" -v quiet -p:RunAnalyzers=$analysers
 }
@@ -122,7 +125,7 @@ add_failure() { failures+=("[FAIL] $1"$'\n'"       $2"); }
 
 # count_program NAME: prints the failures of a program, and adds its results to the totals.
 count_program() {
-  local log=tests/out/$1.txt part=${1/timing/unit} totals test name bad left
+  local log=tests/out/$1.txt part=${1/timing/unit} totals test name bad left choice
   totals=$(grep -E 'Total: [0-9]+, Errors: ' "$log" | tail -1 || true)
   if [ -z "$totals" ]; then
     grep -vE '\[(STARTING|FINISHED)\]' "$log" | tail -40 || true
@@ -136,14 +139,22 @@ count_program() {
   # The line after each skipped test is its reason.
   mapfile -t -O ${#skip_reasons[@]} skip_reasons < <(sed -n '/\[SKIP\]$/{n;s/^ *//p;}' "$log")
   [ $bad -gt 0 ] || return 0
+  choice="--only $part"
+  [ -z "$module" ] || choice="--module $module"
   echo "== failures of $1"
   sed -E '/\[(STARTING|FINISHED)\]/d; /^  (Discover|Starting|Finished)/d; /\[SKIP\]$/{N;d;}' "$log"
   while read -r test; do
     # The name of the class and the method, without type arguments and the values of a theory.
     name=$(sed -E 's/^Broadsheet\.Tests\.[A-Za-z]+\.//; s/[(<].*//' <<<"$test")
-    add_failure "$test" "tests/run --only $part --filter $(printf %q "$name")"
+    add_failure "$test" "tests/run $choice --filter $(printf %q "$name")"
   done < <(sed -n 's/ \[FAIL\]$//p' "$log")
   [ "$(number Errors)" = 0 ] || add_failure "$1 had errors outside its tests; see $log" "$invocation"
+}
+
+list_tests_of_several_modules() {
+  local names
+  names=$(sed -n 's|.*<Compile Remove=".*/\(.*Tests\)\.cs".*|\1|p' "tests/Modules/$module.csproj" | xargs)
+  [ -z "$names" ] || echo "== these need another module, and run with --only unit: $names"
 }
 
 report() {
@@ -166,6 +177,7 @@ report() {
     [ "$level" != gate ] || failures+=("       Only the tests of --gate were searched.")
     failed=1
   fi
+  [ -z "$module" ] || list_tests_of_several_modules
   report_cost
   announce "done${shard:+: shard $shard of --$level}"
   [ ${#failures[@]} = 0 ] || printf '%s\n' "${failures[@]}"

@@ -24,6 +24,7 @@ list_suites() {
 set_program() {
   local method
   program=("tests/${projects[$1]}/bin/$configuration/net10.0/Broadsheet.Tests.${projects[$1]}")
+  [ -z "$module" ] || program=("tests/Modules/bin/$module/$configuration/net10.0/Broadsheet.Tests.Unit")
   [ -x "${program[0]}" ] || { echo "run: ${program[0]} is not built; leave out --no-build" >&2; exit 2; }
   program+=(-noColor -noLogo -noAutoReporters -preEnumerateTheories)
   case "$1:${BROADSHEET_TEST_SITE:+running}" in
@@ -71,7 +72,7 @@ choose_matches() {
     traits=$(query_suite "$suite" traits)
     if [[ $suite = browser || $traits =~ \"(all|long)\" ]]; then needs_setup=1; fi
   done
-  for part in format packages; do
+  for part in format modules packages; do
     wants $part || continue
     matching+=("$part")
     needs_setup=1
@@ -83,5 +84,5 @@ list_tests() {
   local name
   [ ${#parts[@]} -gt 0 ] || reject "no test's name contains $filter"
   for name in $(list_suites); do query_suite "$name" tests; done
-  for name in format packages; do ! wants $name || echo $name; done
+  for name in format modules packages; do ! wants $name || echo $name; done
 }

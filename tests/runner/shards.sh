@@ -38,6 +38,7 @@ list_kinds() {
   list_kind 0.12 unit
   list_kind 0.6 stores
   echo "45 format format"
+  echo "60 modules modules"
   echo "30 packages packages"
 }
 

@@ -6,7 +6,6 @@ using Broadsheet.Ingestion;
 using Broadsheet.Ingestion.Ops;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Admin;
-using Broadsheet.Tests.Unit.Formats.Archives;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;

@@ -1,6 +1,5 @@
 using Broadsheet.Admin.Processes;
 using Broadsheet.Contracts;
-using Broadsheet.Tests.Unit.Formats.Archives;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -2,7 +2,6 @@ using Broadsheet.Publication.Pages;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Site.Urls;
-using Broadsheet.Tests.Unit.Formats.Archives;
 using Xunit;
 
 namespace Broadsheet.Tests.Unit.Publication;

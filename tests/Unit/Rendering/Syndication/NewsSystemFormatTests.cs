@@ -10,7 +10,6 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Syndication.Tv;
-using Broadsheet.Tests.Unit.Formats.Archives;
 using Broadsheet.Tests.Unit.Rules;
 using Json.Schema;
 using Xunit;
