@@ -14,6 +14,7 @@ const string ServeHelp = """
       --Site:Address=URL   the public URL, if it differs from the one above
     """;
 
+CheckoutWriter.Install(args);
 var arguments = ServerArguments.Read(
     args,
     flags: ["--samples"],

@@ -1,3 +1,4 @@
 using Broadsheet.Commands;
 
+CheckoutWriter.Install(args);
 return await ToolCommands.RunAsync(args);

@@ -43,10 +43,18 @@ internal sealed class LocalSite(string folder)
     public static IEnumerable<LocalSite> ListUsual()
     {
         yield return new("data");
+        if (FindCheckout() is { } checkout)
+            yield return new(Path.Combine(checkout, "deploy", "AllInOne", "data"));
+        yield return new(PackageFolder);
+    }
+
+    /// <summary>The root of the checkout in which this program was built and runs, or null.</summary>
+    public static string? FindCheckout()
+    {
         for (var above = new DirectoryInfo(AppContext.BaseDirectory); above is not null; above = above.Parent)
             if (File.Exists(Path.Combine(above.FullName, "Broadsheet.slnx")))
-                yield return new(Path.Combine(above.FullName, "deploy", "AllInOne", "data"));
-        yield return new(PackageFolder);
+                return above.FullName;
+        return null;
     }
 
     /// <summary>The first key of the site, or null.</summary>
