@@ -54,7 +54,6 @@ public static class GatewayService
         builder.Services.AddSingleton<SiteHosts>();
         builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<SiteHosts>());
         builder.Services.AddSingleton<OwnRequests>().AddSingleton<NewsroomHost>();
-        builder.AddStateReplica<MirrorReplica>("ingestion");
         builder.AddApiRoutes();
     }
 
@@ -211,7 +210,6 @@ public static class GatewayService
     public static void Consumers(IBusRegistrationConfigurator bus)
     {
         bus.AddConsumerPerProcess<EvictPages>();
-        bus.AddConsumerPerProcess<SwitchMirrors>();
     }
 
     /// <summary>Adds the middleware in its order, and maps the public routes.</summary>

@@ -12,16 +12,17 @@ namespace Broadsheet.Gateway.Hosts;
 internal sealed class SiteHosts : ISiteRecordListener
 {
     private readonly IOptions<SiteOptions> site;
+    private readonly SiteRecords records;
     private readonly bool addressIsSet;
     private readonly Lock updateLock = new();
-    private volatile MirrorsChanged? mirrors;
     private volatile HostTable table;
 
-    public SiteHosts(IOptions<SiteOptions> site, IConfiguration configuration)
+    public SiteHosts(IOptions<SiteOptions> site, SiteRecords records, IConfiguration configuration)
     {
         this.site = site;
+        this.records = records;
         addressIsSet = !string.IsNullOrWhiteSpace(configuration["Site:Address"]);
-        table = new HostTable(site.Value, addressIsSet, null);
+        table = new HostTable(site.Value, addressIsSet, Mirrors);
     }
 
     /// <summary>The current table.</summary>
@@ -30,33 +31,24 @@ internal sealed class SiteHosts : ISiteRecordListener
     /// <summary>Raised after the table has changed.</summary>
     public event Action? Changed;
 
-    /// <summary>Takes in the site's former addresses.</summary>
+    private MirrorsChanged? Mirrors => records.Find<MirrorsChanged>(SiteRecordKinds.Mirrors, MirrorsChanged.Key);
+
+    /// <summary>Takes in the site's former addresses and the states of its mirrors.</summary>
     public Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
     {
-        if (changed.Any(record => record.Kind == SiteRecordKinds.Address))
-            lock (updateLock)
-                table = new HostTable(site.Value, addressIsSet, mirrors);
-        return Task.CompletedTask;
-    }
-
-    /// <summary>Applies the state of mirrors from Ingestion, unless a newer one is known.</summary>
-    public void UpdateMirrors(MirrorsChanged newState)
-    {
+        if (!changed.Any(record => record.Kind is SiteRecordKinds.Address or SiteRecordKinds.Mirrors))
+            return Task.CompletedTask;
         lock (updateLock)
-        {
-            if (mirrors is not null && mirrors.Revision >= newState.Revision && mirrors.Secret == newState.Secret)
-                return;
-            mirrors = newState;
-            table = new HostTable(site.Value, addressIsSet, newState);
-        }
+            table = new HostTable(site.Value, addressIsSet, Mirrors);
         Changed?.Invoke();
+        return Task.CompletedTask;
     }
 
     /// <summary>
     /// Computes the answer to a challenge that was sent to a host. Null until the secret has arrived.
     /// </summary>
     public string? ComputeProof(string challenge, ReadOnlySpan<char> host) =>
-        mirrors is { Secret: var secret }
+        Mirrors is { Secret: var secret }
             ? MirrorChallenge.ComputeAnswer(secret, challenge, HostTable.ParseHostName(host).ToString())
             : null;
 }

@@ -52,12 +52,11 @@ public sealed class PublicationModule() : SiteModule(ModuleManifest.Find("public
                 return Task.CompletedTask;
             }
         );
-        services.AddBackupPart<MirrorStore, MirrorState>(
+        services.AddBackupPart<MirrorService, MirrorState>(
             Manifest.Service,
             "mirrors",
-            (store, cancellation) =>
-                BackupPaging.ReadListAsync(async () => (await store.ReadSnapshotAsync(cancellation)).Mirrors),
-            (store, mirror, cancellation) => store.ChangeAsync(mirror.Host, _ => mirror, cancellation)
+            (mirrors, cancellation) => BackupPaging.ReadListAsync(() => mirrors.ListStatesAsync(cancellation)),
+            (mirrors, mirror, cancellation) => mirrors.ChangeAsync(mirror.Host, _ => mirror, cancellation)
         );
         services.AddDocuments(Manifest.Service, MirrorStore.Schema);
         services.AddSingleton<MirrorStore>().AddSingleton<MirrorService>().AddJob<MirrorChecker>();

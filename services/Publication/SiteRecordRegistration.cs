@@ -17,11 +17,15 @@ internal static class SiteRecordRegistration
                 IsJournaled = true,
             },
             (provider, row, cancellation) =>
-                row.Kind == SiteRecordKinds.Address
-                    ? provider
+                row.Kind switch
+                {
+                    SiteRecordKinds.Address => provider
                         .GetRequiredService<AddressKeeper>()
-                        .RestoreAsync(row.ToRecord().Read<AddressRecord>()!, cancellation)
-                    : provider.GetRequiredService<SiteRecordStore>().RestoreAsync(row, cancellation)
+                        .RestoreAsync(row.ToRecord().Read<AddressRecord>()!, cancellation),
+                    // Their states have a part of their own, and a copy must not get the original's secret.
+                    SiteRecordKinds.Mirrors => Task.CompletedTask,
+                    _ => provider.GetRequiredService<SiteRecordStore>().RestoreAsync(row, cancellation),
+                }
         );
         services.AddSingleton<SiteRecordCopy, StoredSiteRecords>().AddSingleton<SiteRecordStore>();
     }

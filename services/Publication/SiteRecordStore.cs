@@ -182,7 +182,10 @@ internal sealed partial class SiteRecordStore(
             cancellation
         );
         var hasMore = page.Count == BatchSize;
-        return new([.. page.Select(row => row.ToRecord())], hasMore ? page[^1].Stamp : now - PollOverlap, hasMore);
+        return new([.. page.Select(row => row.ToRecord())], hasMore ? page[^1].Stamp : now - PollOverlap, hasMore)
+        {
+            SharesMirrors = true,
+        };
     }
 
     private SiteRecordRow CreateRow<T>(string kind, string key, T? value, SiteRecordRow? known)

@@ -77,7 +77,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.AddSearchClient();
         builder.Services.AddSingleton<RelatedArticlesClient>();
         builder.Services.AddSingleton<MirrorAddresses>();
-        builder.AddStateReplica<MirrorAddressReplica>("ingestion");
+        builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<MirrorAddresses>());
         builder.Services.AddSingleton<ReadRanking>();
         builder.Services.AddSingleton<PageContextBuilder>().AddSingleton<SponsorCatalog>();
         builder.Services.AddSingleton<ISiteRecordListener>(services => services.GetRequiredService<SponsorCatalog>());
@@ -113,7 +113,6 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
     {
         bus.AddConsumerPerShape<ShowArticle>(IReadModel.Shape);
         bus.AddConsumerPerShape<ShowLivePost>(IReadModel.Shape);
-        bus.AddConsumerPerProcess<ListMirrors>();
         bus.AddConsumerPerProcess<RebuildReadModel>();
         bus.AddConsumerPerProcess<RankReads>();
     }

@@ -170,6 +170,24 @@ public abstract class MirrorSiteTests(TestSite site)
         Assert.Equal(HttpStatusCode.NotFound, inner.StatusCode);
     }
 
+    [Fact]
+    public async Task A_change_of_a_mirror_that_no_page_links_to_evicts_nothing()
+    {
+        var path = await PostArticleAsync("Stays in the cache");
+        await site.ExpectAsync("the mirror on the page", async () =>
+            (await site.GetTextAsync(path)).Contains(site.Mirror.Authority)
+        );
+        await site.SettleAsync();
+        await site.GetTextAsync(path);
+
+        await SetEnabledAsync(TestSite.UnreachableMirror, on: false);
+        await SetEnabledAsync(TestSite.UnreachableMirror, on: true);
+        await site.SettleAsync();
+
+        using var answer = await site.Reader.GetAsync(path);
+        Assert.Equal("hit", answer.Headers.GetValues("X-Cache").Single());
+    }
+
     private async Task<string> PostArticleAsync(string headline)
     {
         var path = await site.WaitForPathAsync(

@@ -53,15 +53,17 @@ internal sealed partial class MirrorChecker(
 
     private async Task CheckAllAsync(CancellationToken stopping)
     {
-        var (states, secret) = (await mirrors.ListAsync(stopping), await mirrors.GetSecretAsync(stopping));
-        foreach (var mirror in states)
+        // The site record is missing at the first start, and lags after a crash or a write by an earlier release.
+        var shared = await mirrors.GetStateAsync(stopping);
+        await mirrors.ShareAsync(shared, stopping);
+        foreach (var mirror in await mirrors.ListAsync(stopping))
         {
             if (!mirror.On)
             {
                 failures.Remove(mirror.Host);
                 continue;
             }
-            var problem = await CheckMirrorAsync(mirror, secret, stopping);
+            var problem = await CheckMirrorAsync(mirror, shared.Secret, stopping);
             failures[mirror.Host] = problem is null ? 0 : failures.GetValueOrDefault(mirror.Host) + 1;
             if (mirror.Reachable ? failures[mirror.Host] < 2 : problem is not null && problem == mirror.Problem)
                 continue;

@@ -9,6 +9,7 @@ namespace Broadsheet.Publication.Mirrors;
 /// <summary>The configured mirrors and their states.</summary>
 internal sealed partial class MirrorService(
     MirrorStore store,
+    SiteRecordStore records,
     IOptions<SiteOptions> site,
     IBus bus,
     TimeProvider time,
@@ -39,13 +40,22 @@ internal sealed partial class MirrorService(
         ];
     }
 
+    /// <summary>The stored states, for backups.</summary>
+    public async Task<IReadOnlyList<MirrorState>> ListStatesAsync(CancellationToken cancellation) =>
+        (await store.ReadSnapshotAsync(cancellation)).Mirrors;
+
     /// <summary>The state of all mirrors, for other services.</summary>
     public async Task<MirrorsChanged> GetStateAsync(CancellationToken cancellation) =>
         ToEvent(await store.ReadSnapshotAsync(cancellation));
 
-    /// <summary>The secret with which gateways prove that they belong to this site.</summary>
-    public async Task<string> GetSecretAsync(CancellationToken cancellation) =>
-        (await store.ReadSnapshotAsync(cancellation)).Secret;
+    /// <summary>Brings the site record up to a state. It writes nothing if the record has that state.</summary>
+    public Task ShareAsync(MirrorsChanged state, CancellationToken cancellation) =>
+        records.UpdateAsync<MirrorsChanged>(
+            SiteRecordKinds.Mirrors,
+            MirrorsChanged.Key,
+            known => state.Replaces(known) ? state : known,
+            cancellation
+        );
 
     /// <summary>Stores a change, then publishes it. Returns false if the broker cannot take the event now.</summary>
     public async Task<bool> ChangeAsync(
@@ -54,13 +64,13 @@ internal sealed partial class MirrorService(
         CancellationToken cancellation
     )
     {
-        var states = await store.ChangeAsync(host, change, cancellation);
+        var state = ToEvent(await store.ChangeAsync(host, change, cancellation));
+        await ShareAsync(state, cancellation);
         using var timeout = new CancellationTokenSource(AnnouncementTimeout, time);
         try
         {
-            // The event is also published if nothing has changed, since a second request may mean that the first one
-            // did not reach every process.
-            await bus.PublishCancellableAsync(ToEvent(states), timeout.Token);
+            // Also if nothing has changed, since a second request may mean that the first did not reach every process.
+            await bus.PublishCancellableAsync(state, timeout.Token);
             return true;
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)
@@ -70,19 +80,17 @@ internal sealed partial class MirrorService(
         }
     }
 
-    private MirrorsChanged ToEvent(MirrorSnapshot states) =>
+    private MirrorsChanged ToEvent(MirrorRecord states) =>
         new()
         {
             Mirrors =
             [
-                .. Addresses
-                    .Keys.Select(states.FindOrNew)
-                    .Select(state => new Mirror
-                    {
-                        Host = state.Host,
-                        On = state.On,
-                        Reachable = state.Reachable,
-                    }),
+                .. states.Mirrors.Select(state => new Mirror
+                {
+                    Host = state.Host,
+                    On = state.On,
+                    Reachable = state.Reachable,
+                }),
             ],
             Secret = states.Secret,
             Revision = states.Revision,

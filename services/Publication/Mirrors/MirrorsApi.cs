@@ -8,13 +8,6 @@ namespace Broadsheet.Publication.Mirrors;
 /// <summary>Endpoints to list mirrors, and to switch them on and off.</summary>
 internal static class MirrorsApi
 {
-    /// <summary>
-    /// Internal address at which gateways and Rendering read the states, in addition to events. It is below
-    /// <c>/api</c>, because there the gateway forwards only the addresses in its table. All other addresses can be
-    /// pages.
-    /// </summary>
-    private const string Inner = "/api/inner/mirrors";
-
     public static void MapMirrors(this RouteGroupBuilder api)
     {
         api.MapGet("/mirrors", async (MirrorService mirrors, CancellationToken cancellation) =>
@@ -35,10 +28,10 @@ internal static class MirrorsApi
             .ProducesProblem(404);
     }
 
-    /// <summary>Maps the internal address.</summary>
+    /// <summary>Maps the route that gateways and Rendering up to release 0.6 poll.</summary>
     public static void MapMirrorsForServices(this IEndpointRouteBuilder routes) =>
         routes
-            .MapGet(Inner, async (MirrorService mirrors, CancellationToken cancellation) =>
+            .MapGet(MirrorsChanged.Path, async (MirrorService mirrors, CancellationToken cancellation) =>
                 TypedResults.Ok(await mirrors.GetStateAsync(cancellation))
             )
             .ExcludeFromDescription();

@@ -2,7 +2,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Site.Addresses;
-using MassTransit;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
@@ -12,73 +11,57 @@ namespace Broadsheet.Rendering.Pages;
 /// </summary>
 internal sealed partial class MirrorAddresses(
     IOptions<SiteOptions> site,
+    SiteRecords records,
+    PageEvictor evictor,
     TimeProvider time,
     ILogger<MirrorAddresses> logger
-)
+) : ISiteRecordListener
 {
-    private readonly IReadOnlyDictionary<string, Uri> configuredAddresses = site.Value.MirrorsByHost();
+    private readonly IReadOnlyDictionary<string, Uri> configured = site.Value.MirrorsByHost();
     private readonly Lock gate = new();
-    private MirrorsChanged? lastState;
-    private volatile IReadOnlyList<string> reachableAddresses = [];
+    private volatile IReadOnlyList<string>? linked;
+    private volatile bool hasFailed;
 
     /// <summary>Absolute addresses without a trailing slash, in the order of the configuration.</summary>
-    public IReadOnlyList<string> Addresses => reachableAddresses;
+    public IReadOnlyList<string> Addresses => linked ?? [];
 
     /// <summary>The list for browsers; null until the state is known, since an empty one deletes theirs.</summary>
     public MirrorList? CreateList()
     {
+        if (linked is null && configured.Count > 0)
+            return null;
         lock (gate)
-        {
-            if (lastState is null && configuredAddresses.Count > 0)
-                return null;
-            return new(Addresses.Count == 0 ? [] : [.. Addresses, site.Value.AddressOf("")], time.Now());
-        }
+            return new(Addresses is [] ? [] : [.. Addresses, site.Value.AddressOf("")], time.Now());
     }
 
-    /// <summary>
-    /// Applies a state of the mirrors unless a newer one is known. If the addresses change, it drops the pages that
-    /// show them from the gateways.
-    /// </summary>
-    /// <param name="state">The state that Ingestion announced.</param>
-    /// <param name="bus">The bus on which <see cref="PagesChanged"/> is published.</param>
-    /// <param name="alwaysPublish">Publishes even without a change: the last attempt may have crashed.</param>
-    /// <param name="cancellation">Cancels the publishing; the next event repeats it.</param>
-    public async Task ApplyAsync(
-        MirrorsChanged state,
-        IPublishEndpoint bus,
-        bool alwaysPublish,
-        CancellationToken cancellation
-    )
+    /// <summary>Evicts the pages that show the addresses, if those have changed.</summary>
+    public async Task OnChangedAsync(IReadOnlyList<SiteRecord> changed, CancellationToken cancellation)
     {
-        var mustPublish = alwaysPublish;
+        if (!changed.Any(record => record.Kind == SiteRecordKinds.Mirrors))
+            return;
         lock (gate)
         {
-            if (lastState is null || lastState.Revision < state.Revision || lastState.Secret != state.Secret)
-            {
-                lastState = state;
-                IReadOnlyList<string> addresses =
-                [
-                    .. configuredAddresses
-                        .Where(configured =>
-                            state.Mirrors.Any(mirror =>
-                                mirror.Host == configured.Key && mirror is { On: true, Reachable: true }
-                            )
-                        )
-                        .Select(configured => configured.Value.GetLeftPart(UriPartial.Authority)),
-                ];
-                if (!addresses.SequenceEqual(reachableAddresses))
-                {
-                    mustPublish = true;
-                    Log.Changed(logger, addresses.Count == 0 ? "none" : string.Join(", ", addresses));
-                }
-                reachableAddresses = addresses;
-            }
+            var state = records.Find<MirrorsChanged>(SiteRecordKinds.Mirrors, MirrorsChanged.Key)!;
+            var hosts = state.Mirrors.Where(mirror => mirror.On && mirror.Reachable).Select(mirror => mirror.Host);
+            var addresses = configured
+                .IntersectBy(hosts, mirror => mirror.Key)
+                .Select(mirror => mirror.Value.GetLeftPart(UriPartial.Authority))
+                .ToList();
+            if (linked?.SequenceEqual(addresses) == true && !hasFailed)
+                return;
+            linked = addresses;
+            hasFailed = false;
+            Log.Changed(logger, addresses is [] ? "none" : string.Join(", ", addresses));
         }
-        if (mustPublish)
-            await bus.PublishCancellableAsync(
-                new PagesChanged { Tags = [PageTags.Mirrors], ChangedAt = time.Now() },
-                cancellation
-            );
+        try
+        {
+            await evictor.EvictAsync([PageTags.Mirrors], cancellation);
+        }
+        catch
+        {
+            hasFailed = true;
+            throw;
+        }
     }
 
     private static partial class Log

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Gateway.Hosts;
+using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -51,8 +51,8 @@ public sealed class MirroredGatewayFixture : GatewayFixture
     /// <summary>Tells the gateway that the mirrors are enabled.</summary>
     public void EnableMirrors() =>
         Services
-            .GetRequiredService<SiteHosts>()
-            .UpdateMirrors(
+            .GetRequiredService<SiteRecordUpdater>()
+            .ShowMirrorsAsync(
                 new MirrorsChanged
                 {
                     Mirrors = [],
@@ -60,7 +60,9 @@ public sealed class MirroredGatewayFixture : GatewayFixture
                     Revision = 1,
                     ChangedAt = DateTimeOffset.UnixEpoch,
                 }
-            );
+            )
+            .GetAwaiter()
+            .GetResult();
 
     protected override void Configure(WebApplicationBuilder builder)
     {

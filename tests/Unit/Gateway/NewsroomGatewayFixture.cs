@@ -1,5 +1,5 @@
 using Broadsheet.Contracts;
-using Broadsheet.Gateway.Hosts;
+using Broadsheet.Hosting.Messaging;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -22,8 +22,8 @@ public sealed class NewsroomGatewayFixture : GatewayFixture
     /// <summary>Tells the gateway that the mirror is enabled.</summary>
     public void EnableMirror() =>
         Services
-            .GetRequiredService<SiteHosts>()
-            .UpdateMirrors(
+            .GetRequiredService<SiteRecordUpdater>()
+            .ShowMirrorsAsync(
                 new MirrorsChanged
                 {
                     Mirrors = [],
@@ -31,7 +31,9 @@ public sealed class NewsroomGatewayFixture : GatewayFixture
                     Revision = 1,
                     ChangedAt = DateTimeOffset.UnixEpoch,
                 }
-            );
+            )
+            .GetAwaiter()
+            .GetResult();
 
     protected override void Configure(WebApplicationBuilder builder)
     {

@@ -1,4 +1,6 @@
+using Broadsheet.Contracts;
 using Broadsheet.Gateway.Hosts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Publication.Mirrors;
 using Broadsheet.Site;
 using Broadsheet.Site.Addresses;
@@ -11,12 +13,15 @@ namespace Broadsheet.Tests.Unit.Publication;
 /// <summary>The check whether a mirror reaches this site.</summary>
 public sealed class MirrorCheckerTests
 {
+    private readonly SiteRecords records = new();
+
     [Fact]
     public void A_gateway_answers_a_mirror_challenge_for_the_requested_host()
     {
-        var hosts = new SiteHosts(Options.Create(new SiteOptions()), new ConfigurationBuilder().Build());
+        var hosts = new SiteHosts(Options.Create(new SiteOptions()), records, new ConfigurationBuilder().Build());
         Assert.Null(hosts.ComputeProof("0123456789abcdef", "mirror.example"));
-        hosts.UpdateMirrors(
+        Announce(
+            hosts,
             new()
             {
                 Mirrors = [],
@@ -43,7 +48,7 @@ public sealed class MirrorCheckerTests
     public void An_outdated_mirror_update_is_ignored_unless_it_comes_from_a_new_store()
     {
         var site = new SiteOptions { Mirrors = { "https://mirror.example" } };
-        var hosts = new SiteHosts(Options.Create(site), new ConfigurationBuilder().Build());
+        var hosts = new SiteHosts(Options.Create(site), records, new ConfigurationBuilder().Build());
         ApplyUpdate(on: false, revision: 5, "one");
         ApplyUpdate(on: true, revision: 4, "one");
         Assert.Equal(HostKind.Unknown, hosts.Table.GetKind("mirror.example"));
@@ -51,7 +56,8 @@ public sealed class MirrorCheckerTests
         Assert.Equal(HostKind.Mirror, hosts.Table.GetKind("mirror.example"));
 
         void ApplyUpdate(bool on, long revision, string secret) =>
-            hosts.UpdateMirrors(
+            Announce(
+                hosts,
                 new()
                 {
                     Mirrors =
@@ -78,4 +84,7 @@ public sealed class MirrorCheckerTests
     [InlineData(16, 300)]
     public void A_failing_mirror_is_checked_at_growing_intervals(int failures, int seconds) =>
         Assert.Equal(TimeSpan.FromSeconds(seconds), MirrorChecker.GetPause(failures, TimeSpan.FromMinutes(5)));
+
+    private void Announce(SiteHosts hosts, MirrorsChanged state) =>
+        Assert.True(hosts.OnChangedAsync(records.ApplyMirrors(state), default).IsCompletedSuccessfully);
 }

@@ -1,13 +1,19 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>
-/// The states of all mirrors: which are switched on, and which can be reached. The newest event replaces all earlier
-/// ones.
+/// The states of all mirrors: which are switched on, and which can be reached. It is the value of a site record. As an
+/// event and at <see cref="Path"/>, it serves only the rolling upgrade from releases up to 0.6, which lack that record.
 /// </summary>
 [SentBy("Publication")]
 public sealed record MirrorsChanged
 {
-    /// <summary>Every configured mirror.</summary>
+    /// <summary>The key of the only site record of its kind.</summary>
+    public const string Key = "site";
+
+    /// <summary>Ingestion's route for it. Below <c>/api</c>, the gateway forwards only the routes in its table.</summary>
+    public const string Path = "/api/inner/mirrors";
+
+    /// <summary>Every mirror that was ever switched or checked. Others are on, and not known to be reachable.</summary>
     public required IReadOnlyList<Mirror> Mirrors { get; init; }
 
     /// <summary>
@@ -22,4 +28,7 @@ public sealed record MirrorsChanged
 
     /// <summary>Time of the change.</summary>
     public required DateTimeOffset ChangedAt { get; init; }
+
+    /// <summary>Whether it is newer than a known state. A new database has another secret, and counts anew.</summary>
+    public bool Replaces(MirrorsChanged? known) => known is null || known.Secret != Secret || known.Revision < Revision;
 }

@@ -7,6 +7,9 @@ public static class SiteRecordKinds
 
     /// <summary>The <see cref="AddressRecord"/>.</summary>
     public const string Address = "address";
+
+    /// <summary>The latest <see cref="MirrorsChanged"/>. A site without mirrors has none.</summary>
+    public const string Mirrors = "mirrors";
     public const string Section = "section";
 
     /// <summary>The former name of a renamed section that another section has taken.</summary>

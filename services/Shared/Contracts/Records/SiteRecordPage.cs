@@ -8,4 +8,7 @@ public sealed record SiteRecordPage(IReadOnlyList<SiteRecord> Records, long Next
 {
     /// <summary>Ingestion's route for it. The gateway does not forward it.</summary>
     public const string Path = "/site-records";
+
+    /// <summary>False from releases up to 0.6, which have the mirrors at <see cref="MirrorsChanged.Path"/>.</summary>
+    public bool SharesMirrors { get; init; }
 }

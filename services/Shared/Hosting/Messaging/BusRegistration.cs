@@ -64,7 +64,7 @@ public static class BusRegistration
         {
             // Before the bus, so that consumers start with the stored settings.
             builder.Services.AddSingleton<SiteRecordUpdater>();
-            builder.AddStateReplica<SiteRecordReplica>("ingestion");
+            SiteRecordReplica.Add(builder);
             services = [.. services, bus => bus.AddConsumerPerProcess<ApplySiteRecords>()];
         }
         builder.Services.AddMassTransit(bus =>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Text.Json;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Hosting.Messaging;
@@ -66,11 +67,7 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
     internal void Touch(string kind)
     {
         lock (gate)
-        {
-            var entries = kinds.GetValueOrDefault(kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
-            kinds[kind] = new(entries, revision + 1);
-            Volatile.Write(ref revision, revision + 1);
-        }
+            SetEntries(kind, GetEntries(kind));
     }
 
     /// <summary>Takes the records that are newer than the known ones, and returns them.</summary>
@@ -81,15 +78,38 @@ public sealed class SiteRecords(SiteRecordCopy? copy = null)
         {
             foreach (var record in records.Where(record => KindsInMemory.Contains(record.Kind)))
             {
-                var entries = kinds.GetValueOrDefault(record.Kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
+                var entries = GetEntries(record.Kind);
                 if (entries.GetValueOrDefault(record.Key)?.Record.Stamp >= record.Stamp)
                     continue;
-                kinds[record.Kind] = new(entries.SetItem(record.Key, new(record, rewrite)), revision + 1);
-                Volatile.Write(ref revision, revision + 1);
+                SetEntries(record.Kind, entries.SetItem(record.Key, new(record, rewrite)));
                 changed.Add(record);
             }
         }
         return changed;
+    }
+
+    /// <summary>Puts a newer state into the mirrors' record. The stamp stays, so the next real record wins.</summary>
+    internal IReadOnlyList<SiteRecord> ApplyMirrors(MirrorsChanged state)
+    {
+        lock (gate)
+        {
+            var known = GetEntries(SiteRecordKinds.Mirrors).GetValueOrDefault(MirrorsChanged.Key);
+            if (!state.Replaces(known?.Read<MirrorsChanged>()))
+                return [];
+            var record = known?.Record ?? new() { Kind = SiteRecordKinds.Mirrors, Key = MirrorsChanged.Key };
+            record = record with { Json = JsonSerializer.Serialize(state, ExtensibleRecord.StoredJson) };
+            SetEntries(record.Kind, GetEntries(record.Kind).SetItem(record.Key, new(record, rewrite)));
+            return [record];
+        }
+    }
+
+    private ImmutableDictionary<string, Entry> GetEntries(string kind) =>
+        kinds.GetValueOrDefault(kind)?.Entries ?? ImmutableDictionary<string, Entry>.Empty;
+
+    private void SetEntries(string kind, ImmutableDictionary<string, Entry> entries)
+    {
+        kinds[kind] = new(entries, revision + 1);
+        Volatile.Write(ref revision, revision + 1);
     }
 
     private sealed class Entry(SiteRecord record, Func<SiteRecord, SiteRecord> rewrite)
