@@ -5,6 +5,7 @@ using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
@@ -30,6 +31,7 @@ internal sealed partial class CommentMailer(
     MailAllowance allowance,
     SignUpLimits limits,
     IOptions<SiteOptions> site,
+    SiteRecords records,
     TimeProvider time,
     ILogger<CommentMailer> logger
 ) : Job(new("comment-mail", TimeSpan.FromSeconds(30)) { IsPolling = true })
@@ -40,14 +42,13 @@ internal sealed partial class CommentMailer(
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan MailLifetime = TimeSpan.FromDays(1);
 
+    private readonly DueWatch<Comment> watch = new(comments, SelectDue, time, () =>
+        CommentSettings.Record.Read(records).Enabled
+    );
+
     public override async Task RunAsync(CancellationToken stopping)
     {
-        DocumentQuery<Comment> waiting = new(Comment.ByMailAt.AtMost(time.Now()))
-        {
-            OrderBy = Comment.ByMailAt,
-            Limit = BatchSize,
-        };
-        var due = await comments.ListAsync(waiting, stopping);
+        var due = await comments.ListAsync(SelectDue(time.Now()), stopping);
         await using var connection = mailer.CreateConnection();
         foreach (var comment in due)
         {
@@ -58,6 +59,11 @@ internal sealed partial class CommentMailer(
         if (due.Count == BatchSize)
             NextPause = TimeSpan.Zero;
     }
+
+    protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
+
+    private static DocumentQuery<Comment> SelectDue(DateTimeOffset until) =>
+        new(Comment.ByMailAt.AtMost(until)) { OrderBy = Comment.ByMailAt, Limit = BatchSize };
 
     // Before it is sent, so that a crash or a second process cannot send it twice.
     private async Task<bool> TryClaimAsync(Comment due)

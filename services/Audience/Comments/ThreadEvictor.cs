@@ -14,6 +14,7 @@ namespace Broadsheet.Audience.Comments;
 internal sealed class ThreadEvictor(
     DocumentCollection<Comment> comments,
     DocumentCollection<CommentThread> threads,
+    SiteRecords records,
     IBus bus,
     TimeProvider time
 )
@@ -29,12 +30,22 @@ internal sealed class ThreadEvictor(
 {
     private const int BatchSize = 500;
 
+    private long writesWhenIdle = -1;
+
     public override async Task RunAsync(CancellationToken stopping)
     {
+        // With comments off, only the start and this process's own writes can leave work.
+        var writes = comments.Writes + threads.Writes;
+        if (writes == writesWhenIdle && !CommentSettings.Record.Read(records).Enabled)
+            return;
+        writesWhenIdle = -1;
         var dueComments = await comments.ListAsync(SelectDue(Comment.ByEvictAt), stopping);
         var dueThreads = await threads.ListAsync(SelectDue(CommentThread.ByEvictAt), stopping);
         if (dueComments.Count + dueThreads.Count == 0)
+        {
+            writesWhenIdle = writes;
             return;
+        }
 
         var changed = dueComments.Select(comment => comment.ArticleId).Union(dueThreads.Select(thread => thread.Id));
         var gone = dueComments

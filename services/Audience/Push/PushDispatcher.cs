@@ -35,7 +35,12 @@ internal sealed class PushDispatcher(
     private static readonly TimeSpan NewsInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
-    private readonly DueWatch<Sending> watch = new(sendings, until => Sending.SelectDue(isPush: true, until), time);
+    private readonly DueWatch<Sending> watch = new(
+        sendings,
+        until => Sending.SelectDue(isPush: true, until),
+        time,
+        () => site.Value.Notifications
+    );
 
     public override async Task RunAsync(CancellationToken stopping)
     {

@@ -28,6 +28,8 @@ internal sealed class DigestPlanner(
 {
     public async Task RunAsync(CancellationToken stopping)
     {
+        if (site.Value.Newsletters.Count == 0)
+            return;
         var isOnHold = await hold.IsOnAsync(stopping);
         foreach (var newsletter in site.Value.Newsletters)
         {

@@ -35,7 +35,12 @@ internal sealed class MailDispatcher(
     private static readonly TimeSpan RelayPatience = TimeSpan.FromHours(30);
     private static readonly TimeSpan MailPatience = TimeSpan.FromHours(6);
 
-    private readonly DueWatch<Sending> watch = new(sendings, until => Sending.SelectDue(isPush: false, until), time);
+    private readonly DueWatch<Sending> watch = new(
+        sendings,
+        until => Sending.SelectDue(isPush: false, until),
+        time,
+        () => site.Value.Newsletters.Count > 0
+    );
 
     public override async Task RunAsync(CancellationToken stopping)
     {

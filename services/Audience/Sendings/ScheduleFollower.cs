@@ -3,7 +3,9 @@ using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Sendings;
 
@@ -14,19 +16,23 @@ namespace Broadsheet.Audience.Sendings;
 internal sealed class ScheduleFollower(
     DocumentCollection<Sending> sendings,
     TimelineClient timelines,
+    IOptions<SiteOptions> site,
     TimeProvider time
 ) : Job(new("mail-schedules", TimeSpan.FromSeconds(30)) { IsPolling = true, IsRoutine = true })
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
 
-    public override async Task RunAsync(CancellationToken stopping)
-    {
-        var open = new DocumentQuery<Sending>(
-            Sending.ByState.In([SendingState.Active, SendingState.Paused]),
-            Sending.ByIsBegun.Is(false)
-        );
-        await TryFollowAsync(await sendings.ListAsync(open, stopping), stopping);
-    }
+    private static readonly DocumentQuery<Sending> Open = new(
+        Sending.ByState.In([SendingState.Active, SendingState.Paused]),
+        Sending.ByIsBegun.Is(false)
+    );
+
+    private readonly DueWatch<Sending> watch = new(sendings, _ => Open, time, () => site.Value.Newsletters.Count > 0);
+
+    public override async Task RunAsync(CancellationToken stopping) =>
+        await TryFollowAsync(await sendings.ListAsync(Open, stopping), stopping);
+
+    protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
 
     /// <summary>The sending if its next step may be taken now. Otherwise it is postponed or has ended.</summary>
     public async Task<Sending?> FindReadyAsync(Sending due, CancellationToken cancellation)

@@ -11,7 +11,7 @@ internal sealed class SubsectionMenus(IReadModel model, PageEvictor evictor, IOp
 {
     private volatile ILookup<string, Section> byParent = Array.Empty<Section>().ToLookup(section => section.Address);
     private volatile bool isUsed;
-    private HashSet<string> announced = [];
+    private HashSet<string>? announced;
 
     public static JobSchedule Schedule { get; } =
         new("subsection-menus", TimeSpan.FromSeconds(10)) { IsMonitor = true, IsPolling = true };
@@ -22,9 +22,11 @@ internal sealed class SubsectionMenus(IReadModel model, PageEvictor evictor, IOp
         return [.. byParent[parent]];
     }
 
-    /// <summary>Reads them again. A change evicts pages only if a theme has asked for subsections.</summary>
+    /// <summary>Reads them at the start, and again only once a theme has asked for subsections.</summary>
     public async Task RefreshAsync(CancellationToken cancellation)
     {
+        if (!isUsed && announced is not null)
+            return;
         const int Take = PageContextBuilder.OutermostSections;
         var publication = PublicationProfile.For(site.Value);
         var found = new List<Section>();
@@ -36,7 +38,7 @@ internal sealed class SubsectionMenus(IReadModel model, PageEvictor evictor, IOp
         }
         byParent = found.ToLookup(section => SectionAddresses.ParentOf(section.Address));
         var links = found.Select(section => $"{section.Address} {section.Name}").ToHashSet();
-        if (isUsed && !links.SetEquals(announced))
+        if (isUsed && !links.SetEquals(announced ?? []))
             await evictor.EvictAsync([PageTags.Navigation], cancellation);
         announced = links;
     }

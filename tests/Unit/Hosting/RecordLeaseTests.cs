@@ -96,6 +96,24 @@ public sealed class RecordLeaseTests : IDisposable
         Assert.True(await watch.MayBeDueAsync(default));
     }
 
+    [Fact]
+    public async Task The_job_of_an_unused_feature_asks_nothing_until_it_is_used_or_this_process_writes()
+    {
+        var isInUse = false;
+        var watch = new DueWatch<Work>(records, until => new(ByEnd.AtMost(until)), time, () => isInUse);
+        await records.SetAsync(new("left", null, time.GetUtcNow().AddDays(1)), default);
+        Assert.True(await watch.MayBeDueAsync(default));
+        await records.RemoveAsync("left", default);
+        Assert.False(await watch.MayBeDueAsync(default));
+
+        await new SqliteDocumentCollection<Work>(sqlite, records.Schema).SetAsync(new("other", null, default), default);
+        time.Advance(TimeSpan.FromDays(1));
+
+        Assert.False(await watch.MayBeDueAsync(default));
+        isInUse = true;
+        Assert.True(await watch.MayBeDueAsync(default));
+    }
+
     public void Dispose()
     {
         sqlite.Dispose();

@@ -9,14 +9,17 @@ namespace Broadsheet.Stores.Documents;
 /// <param name="records">The collection with the job's work.</param>
 /// <param name="selectDue">Selects the records that are due by a time.</param>
 /// <param name="time">The clock.</param>
+/// <param name="isInUse">While it says false and no work waits for any time, only a write ends the rest.</param>
 public sealed class DueWatch<T>(
     DocumentCollection<T> records,
     Func<DateTimeOffset, DocumentQuery<T>> selectDue,
-    TimeProvider time
+    TimeProvider time,
+    Func<bool>? isInUse = null
 )
     where T : class, IDocument
 {
     private static readonly TimeSpan Horizon = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan HorizonWhileUnused = TimeSpan.FromDays(3650);
 
     private volatile Rest? rest;
 
@@ -24,13 +27,19 @@ public sealed class DueWatch<T>(
     {
         var writes = records.Writes;
         var now = time.Now();
-        if (rest is { } current && current.Writes == writes && (now - current.Since).Duration() < Horizon)
+        var horizon = isInUse?.Invoke() == false ? HorizonWhileUnused : Horizon;
+        if (
+            rest is { } last
+            && last.Writes == writes
+            && last.Horizon == horizon
+            && (now - last.Since).Duration() < horizon
+        )
             return false;
 
-        var due = await records.ListAsync(selectDue(now + Horizon) with { Limit = 1 }, cancellation);
-        rest = due.Count == 0 ? new(writes, now) : null;
+        var due = await records.ListAsync(selectDue(now + horizon) with { Limit = 1 }, cancellation);
+        rest = due.Count == 0 ? new(writes, now, horizon) : null;
         return due.Count > 0;
     }
 
-    private sealed record Rest(long Writes, DateTimeOffset Since);
+    private sealed record Rest(long Writes, DateTimeOffset Since, TimeSpan Horizon);
 }
