@@ -103,8 +103,8 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     public string? FindThemeSetting(string key)
     {
         var manifest = Theme.Version.Manifest;
-        var stored = Site.GetDesign().ThemeSettings.GetValueOrDefault(manifest.Name)?.GetValueOrDefault(key);
-        return manifest.Settings.GetValueOrDefault(key)?.Choose(stored);
+        var stored = Theme.TrialSettings ?? Site.GetDesign().ThemeSettings.GetValueOrDefault(manifest.Name);
+        return manifest.Settings.GetValueOrDefault(key)?.Choose(stored?.GetValueOrDefault(key));
     }
 
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>

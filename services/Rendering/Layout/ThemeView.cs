@@ -44,9 +44,7 @@ internal static class ThemeView
 
     private static object? FindValue(PageContext context, KeyValuePair<string, ThemeSetting> setting)
     {
-        var stored = context.Theme.TrialSettings
-            ?? context.Site.GetDesign().ThemeSettings.GetValueOrDefault(context.Theme.Version.Manifest.Name);
-        var value = setting.Value.Choose(stored?.GetValueOrDefault(setting.Key));
+        var value = context.FindThemeSetting(setting.Key)!;
         return setting.Value.Type switch
         {
             ThemeSettingType.Switch => value == "true",

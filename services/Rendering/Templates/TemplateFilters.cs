@@ -63,7 +63,7 @@ internal static partial class TemplateFilters
             );
     }
 
-    public static string ToWords(string html) => WebUtility.HtmlDecode(Markup().Replace(html, ""));
+    private static string ToWords(string html) => WebUtility.HtmlDecode(Markup().Replace(html, ""));
 
     private static FluidValue ToWords(FluidValue value, TemplateContext context)
     {

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Broadsheet.Contracts;
 using Broadsheet.Rendering.Models;
 
 namespace Broadsheet.Rendering.Themes;
@@ -8,7 +6,7 @@ namespace Broadsheet.Rendering.Themes;
 /// Checks that a page has a sponsor's label as often as it shows that sponsor's stories. A story counts as shown if the
 /// page has its link and its headline.
 /// </summary>
-internal sealed partial class RequiredLabels(ThemeVariables variables)
+internal sealed class RequiredLabels(ThemeVariables variables)
 {
     // A theme may truncate a headline.
     private const int HeadlineStart = 12;
@@ -19,14 +17,14 @@ internal sealed partial class RequiredLabels(ThemeVariables variables)
         || variables.Search?.Hits.Any(hit => hit.Sponsorship is not null) == true;
 
     /// <summary>A message for the designer; null if no label is missing from the theme's own markup.</summary>
-    public string? FindFault(string html)
+    public string? FindFault(List<PageWords> page)
     {
-        html = RemoveNamedLinks(html);
-        var words = PageWords.Read(html);
+        page = RemoveNamedLinks(page);
+        var words = PageWords.Join(page);
         var own = variables.Article?.Sponsorship;
         if (own is not null && Count(own) == 0)
             return "a sponsored article has no label. Show article.label.text.";
-        var needed = ListShown(html, words)
+        var needed = ListShown(page, words)
             .Select(story => story.Label)
             .Append(own)
             .OfType<string>()
@@ -39,18 +37,11 @@ internal sealed partial class RequiredLabels(ThemeVariables variables)
             PageWords.Fold(label) is [_, ..] sought ? words.AsSpan().Count(sought) : int.MaxValue;
     }
 
-    private static bool HasStart(Match link, string headline) =>
-        PageWords.Read(link.Value).AsSpan().IndexOf(headline.AsSpan(0, Math.Min(headline.Length, HeadlineStart))) >= 0;
-
-    [GeneratedRegex(
-        """<a\s[^<>]*?href=["'](?<url>[^"'?#<>]*).*?(?:</a>|\z)""",
-        RegexOptions.Singleline | RegexOptions.IgnoreCase,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Link();
+    private static bool HasStart(PageWords link, string headline) =>
+        link.Text.AsSpan().IndexOf(headline.AsSpan(0, Math.Min(headline.Length, HeadlineStart))) >= 0;
 
     // Their names come from the site, with a label where one is due. That label must not count for a card too.
-    private string RemoveNamedLinks(string html)
+    private List<PageWords> RemoveNamedLinks(List<PageWords> page)
     {
         LinkModel[] links =
         [
@@ -63,27 +54,24 @@ internal sealed partial class RequiredLabels(ThemeVariables variables)
                 Url = other.Url,
             }),
         ];
-        var names = links.ToLookup(link => link.Url, link => link.Name);
-        return Link().Replace(html, link => IsNamed(link) ? "" : link.Value);
-
-        bool IsNamed(Match link) =>
-            names[link.Groups["url"].Value]
-                .Any(name => PageWords.Read(link.Value).Contains(PageWords.Fold(name), StringComparison.Ordinal));
+        var names = links.ToLookup(link => link.Url, link => PageWords.Fold(link.Name));
+        return page.FindAll(part =>
+            part.Url is null || !names[part.Url].Any(name => part.Text.Contains(name, StringComparison.Ordinal))
+        );
     }
 
-    private List<Story> ListShown(string html, string words)
+    private List<Story> ListShown(List<PageWords> page, string words)
     {
         var stories = ListStories().ToLookup(story => story.Url);
-        var links = Link().Matches(html).Where(link => stories.Contains(link.Groups["url"].Value)).ToList();
+        var links = page.FindAll(part => part.Url is not null && stories.Contains(part.Url));
         var shown = new List<Story>();
         string? counted = null;
         foreach (var link in links)
         {
             // A card may link to its story several times.
-            var url = link.Groups["url"].Value;
-            if (url == counted)
+            if (link.Url == counted)
                 continue;
-            var story = stories[url].FirstOrDefault(one => one.Label is not null && HasStart(link, one.Headline));
+            var story = stories[link.Url!].FirstOrDefault(one => one.Label is not null && HasStart(link, one.Headline));
             counted = story?.Url;
             if (story is not null)
                 shown.Add(story);
@@ -92,7 +80,7 @@ internal sealed partial class RequiredLabels(ThemeVariables variables)
         // The link may also lie over the card, or below its headline.
         var title = PageWords.Fold(variables.Article?.Headline ?? "");
         var others = links
-            .Select(link => link.Groups["url"].Value)
+            .Select(link => link.Url!)
             .Except(shown.Select(story => story.Url))
             .SelectMany(url => stories[url].Where(IsInText).Take(1));
         return [.. shown, .. others];
@@ -108,7 +96,7 @@ internal sealed partial class RequiredLabels(ThemeVariables variables)
         foreach (var card in ListCards())
             yield return new(card.Url, PageWords.Fold(card.Headline), card.Sponsorship);
         foreach (var hit in variables.Search?.Hits ?? [])
-            yield return new(hit.Url, PageWords.Read(hit.Headline.ToString()), hit.Sponsorship);
+            yield return new(hit.Url, PageWords.Join(PageWords.Split(hit.Headline.ToString())), hit.Sponsorship);
     }
 
     private IEnumerable<CardModel> ListCards()

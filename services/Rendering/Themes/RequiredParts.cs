@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Broadsheet.Rendering.Models;
 
 namespace Broadsheet.Rendering.Themes;
@@ -22,18 +21,11 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
         var labels = new RequiredLabels(variables);
         if (!labels.HasAny && !IsWithdrawal)
             return missing;
-        try
-        {
-            var own = RemoveParts(html);
-            if (IsWithdrawal && !HasMessage(own))
-                missing.Add(DescribeMissing("message.text"));
-            if (labels.HasAny && labels.FindFault(own) is { } fault)
-                missing.Add($"{template}: {fault}");
-        }
-        catch (RegexMatchTimeoutException)
-        {
-            missing.Add($"{template}: the page is too large to check.");
-        }
+        var own = PageWords.Split(RemoveParts(html));
+        if (IsWithdrawal && !HasMessage(own))
+            missing.Add(DescribeMissing("message.text"));
+        if (labels.HasAny && labels.FindFault(own) is { } fault)
+            missing.Add($"{template}: {fault}");
         return missing;
     }
 
@@ -78,18 +70,21 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
     }
 
     // An article's text may name a sponsor or link to a sponsored story, which is not the theme's doing.
-    private string RemoveParts(ReadOnlySpan<char> html) =>
-        PageWords.Remove(
-            html,
-            [
-                variables.Page.Head,
-                variables.Page.Breaking,
-                .. ListNotices().Concat(ListContents()).Select(part => part.Html),
-            ]
-        );
+    private string RemoveParts(ReadOnlySpan<char> html)
+    {
+        var named = ListNotices().Concat(ListContents()).Select(part => part.Html);
+        foreach (var part in (SafeHtml?[])[variables.Page.Head, variables.Page.Breaking, .. named])
+        {
+            var sought = part.ToString().AsSpan().Trim();
+            var start = sought.IsEmpty ? -1 : html.IndexOf(sought);
+            if (start >= 0)
+                html = string.Concat(html[..start], html[(start + sought.Length)..]);
+        }
+        return html.ToString();
+    }
 
-    private bool HasMessage(string html) =>
-        PageWords.Read(html).Contains(PageWords.Fold(variables.Message!.Text), StringComparison.Ordinal);
+    private bool HasMessage(List<PageWords> page) =>
+        PageWords.Join(page).Contains(PageWords.Fold(variables.Message!.Text), StringComparison.Ordinal);
 
     private bool HasLead(ReadOnlySpan<char> html)
     {

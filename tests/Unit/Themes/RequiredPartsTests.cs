@@ -52,6 +52,19 @@ public sealed class RequiredPartsTests
     )]
     [InlineData(Link + "{{ card.labelled_headline }}</a>", null)]
     [InlineData(Link + "{{ card.headline }}</a>{{ card.label.text }}" + Link + "Read {{ card.headline }}</a>", null)]
+    [InlineData("<a href={{ card.url }}>{{ card.headline }}</a>", "no label")]
+    [InlineData("<a title='a > b' href = '{{ card.url }}#top'>{{ card.headline }}</a>", "no label")]
+    [InlineData("<i title='> {{ card.label.text }}'></i>" + Link + "{{ card.headline }}</a>", "no label")]
+    [InlineData("<script>'<i>{{ card.label.text }}'</script>" + Link + "{{ card.headline }}</a>", "no label")]
+    [InlineData(
+        "<template><template></template>{{ card.label.text }}</template>" + Link + "{{ card.headline }}</a>",
+        "no label"
+    )]
+    [InlineData("<a data-href='{{ card.url }}' href='/share'>{{ card.headline }}</a>", null)]
+    [InlineData("<template>" + Link + "{{ card.headline }}</a></template>", null)]
+    [InlineData(Link + "{{ card.headline }}</a><i title='<!-- <script>'>{{ card.label.text }}</i>", null)]
+    [InlineData("<script>if (a<b) '<!--'</script>" + Link + "{{ card.labelled_headline }}</a>", null)]
+    [InlineData("<A HREF='{{ card.url }}'>{{ card.headline }}</A > 1 < 2 {{ card.label.text }} > 0", null)]
     [InlineData(Link + "Next</a>", null)]
     [InlineData("", null)]
     public void Each_sponsored_card_that_is_shown_needs_its_label(string card, string? fault) =>
@@ -98,6 +111,23 @@ public sealed class RequiredPartsTests
             template,
             fault
         );
+
+    [Fact]
+    public void A_trial_value_of_a_setting_reaches_the_lists_and_styles_as_well_as_the_templates()
+    {
+        var manifest = TestThemes.Declare(
+            """
+            "settings":{"allow_dark_mode":{"type":"switch","label":"Dark","default":true}}
+            """
+        );
+        var package = Broadsheet.Themes.ThemeZip.Read(TestThemes.Zip(manifest)).Value!;
+        var theme = new Theme(package.Version, package.Files)
+        {
+            TrialSettings = new() { ["allow_dark_mode"] = "false" },
+        };
+
+        Assert.Equal("false", (Context with { Theme = theme }).FindThemeSetting("allow_dark_mode"));
+    }
 
     private static Article CreatePaid(int number) =>
         SampleContent.CreateFull(number, "en") with
