@@ -8,7 +8,7 @@ namespace Broadsheet.Tests.Browser;
 public sealed class AddressBannerTests
 {
     [Fact]
-    public async Task An_administrator_answers_that_the_site_is_a_copy_and_can_take_that_back()
+    public async Task An_administrator_answers_that_the_site_is_a_copy_takes_that_back_and_forgets_the_former_address()
     {
         var site = new OneProcessSite();
         site.UseDomain("real");
@@ -29,5 +29,13 @@ public sealed class AddressBannerTests
         await banner.Locator("summary").ClickAsync();
         await banner.GetByText("This site has moved").ClickAndWaitAsync();
         await Expect(banner).ToHaveCountAsync(0);
+
+        await tab.Page.GotoAsync(new Uri(new Uri(tab.Page.Url), "/newsroom/address").ToString());
+        await tab.Page.GetByText("Forget this address").ClickAsync();
+        await tab.CheckAsync("address-forget-phone");
+        await tab.Page.SetViewportSizeAsync(1280, 800);
+        await tab.CheckAsync("address-forget");
+        await tab.Page.GetByText("Forget it now").ClickAndWaitAsync();
+        await Expect(tab.Page.GetByText("The site has no former addresses.")).ToBeVisibleAsync();
     }
 }

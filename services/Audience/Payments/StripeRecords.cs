@@ -149,7 +149,11 @@ internal static class StripeRecords
 
     // Objects at Stripe name the host that the site had when it made them.
     private static IEnumerable<string> ListHosts(SiteOptions site) =>
-        site.GetAddresses().PublicFormer.Append(new(site.Address)).Select(url => url.IdnHost);
+        site.GetAddresses()
+            .AllFormer.Select(url => new Uri(url))
+            .Where(url => !url.IsLoopback)
+            .Append(new(site.Address))
+            .Select(url => url.IdnHost);
 
     private static bool HasFailed(Invoice invoice) => invoice.Status is "void" or "uncollectible";
 

@@ -126,9 +126,9 @@ internal sealed class PostImporter(
     // A post that was imported under a trial address has not changed just because its links have followed the site.
     private IEnumerable<string> ListFormerHashes(ImportPost post)
     {
-        var addresses = site.Value.GetAddresses().Report;
+        var addresses = site.Value.GetAddresses();
         return addresses
-            .FormerAddresses.Select(former => new OwnLinks(former, [addresses.Address]).Update(post.Article))
+            .AllFormer.Select(former => new OwnLinks(former, [addresses.Report.Address]).Update(post.Article))
             .Select(article => Fingerprint.Compute(article, post.IsUndated));
     }
 

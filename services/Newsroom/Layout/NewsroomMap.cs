@@ -127,6 +127,7 @@ internal static class NewsroomMap
         new(NavigationPlace.Connections, "social", "/newsroom/social", Permissions.Administer),
         new(NavigationPlace.Connections, "webhooks", "/newsroom/webhooks", Permissions.Administer),
         new(NavigationPlace.Connections, "mirrors", "/newsroom/mirrors", Permissions.Administer),
+        new(NavigationPlace.Connections, "address", "/newsroom/address", Permissions.Administer),
         new(NavigationPlace.Data, "imports", "/newsroom/imports", Permissions.Administer),
         new(NavigationPlace.Data, "export", "/newsroom/export", Permissions.Administer),
         new(NavigationPlace.Data, "backups", "/newsroom/backups", Permissions.Administer),

@@ -55,6 +55,17 @@ internal static class AddressApi
             )
             .AllowDiskReserve()
             .Audit("address.copy");
+        api.MapPost("/site/address/forget", ForgetAsync)
+            .Accepts<ForgetRequest>("application/json")
+            .WithSummary("Forget a former address, so that links to it stay as written")
+            .WithDescription(
+                "The site no longer answers there. Links to its own articles, uploads and channels still follow it, and "
+                    + "the ids in feeds stay. The response is 409 for the present address and for one in "
+                    + "`Site__FormerAddresses`."
+            )
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409);
 
         // The first and the last step of a restore.
         api.MapPost("/site/address/restore", RestoreAsync).ExcludeFromDescription();
@@ -62,6 +73,20 @@ internal static class AddressApi
                 TypedResults.Ok(await keeper.CheckAsync(cancellation))
             )
             .ExcludeFromDescription();
+    }
+
+    private static async Task<Results<Ok<AddressReport>, ProblemHttpResult>> ForgetAsync(
+        HttpRequest request,
+        AddressKeeper keeper
+    )
+    {
+        var body = await RequestBody.ReadJsonAsync<ForgetRequest>(request);
+        if (body.Value?.Url is not { Length: > 0 } url)
+            return (body.Problem ?? new("url: give a former address, such as https://old.example.")).ToHttpResult();
+        var result = await keeper.ForgetAsync(url, request.HttpContext.RequestAborted);
+        if (result.Ok)
+            await ApiAudit.RecordAsync(request, "address.forgotten", url);
+        return Respond(result);
     }
 
     private static async Task<IResult> RestoreAsync(HttpRequest request, AddressKeeper keeper)

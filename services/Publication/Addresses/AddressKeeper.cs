@@ -68,6 +68,20 @@ internal sealed partial class AddressKeeper(
     public async Task<AddressReport> ConfirmCopyAsync(CancellationToken cancellation) =>
         Announce(await ChangeAsync(record => record with { CopyAddress = site.Value.Address }, cancellation));
 
+    public async Task<Result<AddressReport>> ForgetAsync(string url, CancellationToken cancellation)
+    {
+        Problem? problem = null;
+        var report = await ChangeAsync(Forget, cancellation);
+        return problem is null ? report : problem;
+
+        AddressRecord Forget(AddressRecord record)
+        {
+            var result = AddressRules.Forget(record, url, site.Value);
+            problem = result.Problem;
+            return result.Value ?? record;
+        }
+    }
+
     public Task RestoreAsync(AddressRecord restored, CancellationToken cancellation) =>
         ChangeAsync(own => AddressRules.Visit(AddressRules.Restore(own, restored), site.Value), cancellation);
 

@@ -55,7 +55,7 @@ internal sealed partial class FirstAddress(
         {
             var url = await sender.FindAnnouncedUrl!(services, cancellation);
             if (url is not null && url.Authority != new Uri(site.Value.Address).Authority)
-                return AddressEvidence.CreateRecord(url);
+                return AddressEvidence.CreateRecord(url, isConfigured: true);
         }
         return null;
     }

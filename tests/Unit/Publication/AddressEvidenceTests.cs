@@ -20,4 +20,17 @@ public sealed class AddressEvidenceTests
         Assert.Equal("news.example", (await AddressEvidence.FindAnnouncedUrlAsync(deliveries))?.Host);
         Assert.Null(await AddressEvidence.FindAnnouncedUrlAsync(deliveries.Take(2)));
     }
+
+    [Theory]
+    [InlineData("https://news.example", false, true, true)]
+    [InlineData("http://127.0.0.1:8080", true, true, true)]
+    [InlineData("http://127.0.0.1:8080", false, true, false)]
+    [InlineData("http://localhost:8080", true, true, false)]
+    [InlineData("http://gateway:8080", false, false, false)]
+    public void A_URL_that_may_be_internal_is_no_base_for_ids(string url, bool isConfigured, bool isKnown, bool isBase)
+    {
+        var record = AddressEvidence.CreateRecord(new(url), isConfigured);
+
+        Assert.Equal((isKnown, isBase), (record.Known.Contains(url), record.IdBase == url));
+    }
 }

@@ -1,4 +1,7 @@
+using System.Text.Json;
+using Broadsheet.Audience.Payments;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Site.Addresses;
 using Xunit;
@@ -9,6 +12,11 @@ public sealed class AddressRulesTests
 {
     private const string Real = "https://news.example";
     private const string Other = "https://other.example";
+
+    private static readonly AddressRecord Moved = AddressRules.Visit(
+        Start(Real),
+        new() { Address = Other, MovedTo = Other }
+    );
 
     [Theory]
     [InlineData(Real, "https://NEWS.example:443/", SiteRole.Original)]
@@ -110,6 +118,84 @@ public sealed class AddressRulesTests
         };
         Assert.Equal($"[\"{expected}/a\"]", new OwnLinks(address, [Real]).Update(settings).Json);
     }
+
+    [Theory]
+    [InlineData("/donate", false)]
+    [InlineData("", false)]
+    [InlineData("/media/press-kit.pdf", false)]
+    [InlineData("/news/2026/05/03/our-new-building", false)]
+    [InlineData("/articles/abcdefgh23456777-and-more", false)]
+    [InlineData("/media/0123456789abcdef0123456789abcdef/320.jpg", true)]
+    [InlineData("/fa/_live/news", true)]
+    [InlineData("/articles/abcdefgh23456777", true)]
+    [InlineData("/world/europe/2026/05/03/ferry-abcdefgh23456777#top", true)]
+    public void Only_the_sites_own_content_follows_from_a_forgotten_address(string path, bool follows)
+    {
+        var links = new SiteAddresses(Forget(Moved, Real), new() { Address = Other }).Links;
+
+        Assert.Equal($"<a href=\"{(follows ? Other : Real)}{path}\">", links.Update($"<a href=\"{Real}{path}\">"));
+    }
+
+    [Theory]
+    [InlineData("https://OTHER.example/", "site.addressInUse")]
+    [InlineData("https://news.example.org", "site.addressUnknown")]
+    [InlineData("https://news.example/about", "site.addressUnknown")]
+    [InlineData("news.example", "site.addressUnknown")]
+    [InlineData("http://news.example", "site.addressDeclared")]
+    public void The_present_an_unknown_and_a_configured_address_cannot_be_forgotten(string url, string code) =>
+        Assert.Equal(
+            code,
+            AddressRules.Forget(Moved, url, new() { Address = Other, FormerAddresses = { Real } }).Problem?.Code
+        );
+
+    [Fact]
+    public void An_address_is_forgotten_in_each_spelling_until_the_configuration_names_it_again()
+    {
+        var forgotten = Forget(Moved with { Known = ["http://news.example", .. Moved.Known] }, "https://NEWS.example/");
+        var site = new SiteOptions { Address = Other };
+
+        Assert.Empty(new SiteAddresses(forgotten, site).Report.FormerAddresses);
+        Assert.Empty(new SiteAddresses(AddressRules.Restore(forgotten, Moved), site).PublicFormer);
+        Assert.Empty(new SiteAddresses(AddressRules.Restore(Start(Other), forgotten), site).PublicFormer);
+        site.FormerAddresses.Add(Real);
+        Assert.Equal([Real], new SiteAddresses(forgotten, site).Report.FormerAddresses);
+    }
+
+    [Fact]
+    public void Forgetting_changes_neither_the_ids_nor_the_hold()
+    {
+        var site = new SiteOptions { Address = Other };
+
+        Assert.Equal(Real + "/a", new SiteAddresses(Forget(Moved, Real), site).GetId("/a"));
+        Assert.Equal(SiteRole.Undecided, AddressRules.GetRole(Forget(Start(Real), Real), site));
+    }
+
+    [Fact]
+    public void Subscriptions_that_were_sold_under_a_forgotten_address_remain_the_sites_own()
+    {
+        var json = JsonSerializer.Serialize(Forget(Moved, Real), ExtensibleRecord.StoredJson);
+        var records = new SiteRecords();
+        records.Apply([
+            new()
+            {
+                Kind = SiteRecordKinds.Address,
+                Key = AddressRecord.Key,
+                Json = json,
+            },
+        ]);
+        var site = new SiteOptions { Address = Other };
+        site.UseAddressRecord(records);
+
+        Assert.True(
+            StripeRecords.IsOwn(
+                new Stripe.Subscription { Metadata = new() { ["broadsheet_site"] = "news.example" } },
+                site
+            )
+        );
+    }
+
+    private static AddressRecord Forget(AddressRecord record, string url) =>
+        AddressRules.Forget(record, url, new() { Address = Other }).Value!;
 
     private static AddressRecord Start(string address) => AddressRules.Visit(null, new() { Address = address });
 }

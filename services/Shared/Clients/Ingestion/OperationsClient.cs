@@ -17,6 +17,11 @@ public sealed class OperationsClient(IngestionClient api)
     public Task<Result<AddressReport>> AnswerAddressAsync(string answer) =>
         api.PostAsync<AddressReport>($"/api/site/address/{answer}", null);
 
+    public Task<Result<AddressReport>> ReadAddressAsync() => api.GetAsync<AddressReport>($"/api/site/address");
+
+    public Task<Result<AddressReport>> ForgetAddressAsync(string url) =>
+        api.PostAsync<AddressReport>($"/api/site/address/forget", new { url });
+
     public Task<Result<SiteStatus>> ReadStatusAsync() => api.GetAsync<SiteStatus>($"/api/status");
 
     public Task<Result<FailedGroupSize[]>> ListFailedAsync() => api.GetAsync<FailedGroupSize[]>($"/api/failed");

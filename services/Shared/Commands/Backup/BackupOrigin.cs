@@ -77,9 +77,13 @@ internal static class BackupOrigin
     {
         var deliveries = folder.ReadLinesAsync(BackupFolder.ListSegments([manifest], "deliveries"), [], cancellation);
         var bodies = deliveries.Select(line => (string?)JsonNode.Parse(line)!["body"]);
-        var url = await AddressEvidence.FindAnnouncedUrlAsync(bodies);
-        if (url is null && (!Uri.TryCreate(manifest.Site, UriKind.Absolute, out url) || url == site.Address))
+        if (await AddressEvidence.FindAnnouncedUrlAsync(bodies) is { } announced)
+            return AddressEvidence.CreateRecord(announced, isConfigured: true);
+        if (!Uri.TryCreate(manifest.Site, UriKind.Absolute, out var url) || url == site.Address)
             return null;
-        return AddressEvidence.CreateRecord(url);
+
+        // A site whose own address has this host had it under the other port too.
+        var present = await site.GetAsync<AddressReport>(AddressCommand.Endpoint, cancellation);
+        return AddressEvidence.CreateRecord(url, isConfigured: url.Host == new Uri(present.Address).Host);
     }
 }

@@ -16,11 +16,17 @@ public static class AddressEvidence
         return Uri.TryCreate((string?)latest?["data"]!["address"], UriKind.Absolute, out var url) ? url : null;
     }
 
-    /// <summary>The record of a site that had a URL. An internal one is no base for links and ids.</summary>
-    public static AddressRecord CreateRecord(Uri url)
+    /// <summary>The record of a site that had a URL.</summary>
+    /// <param name="url">A URL at which the site was reached. An internal one is no base for links and ids.</param>
+    /// <param name="isConfigured">Whether it is known to have been the site's address, however internal it looks.</param>
+    public static AddressRecord CreateRecord(Uri url, bool isConfigured)
     {
         var address = url.GetLeftPart(UriPartial.Authority);
-        var isPublic = url.HostNameType == UriHostNameType.Dns && url.Host.Contains('.');
-        return isPublic ? new(address) { Known = [address], IdBase = address } : new(address);
+        var isOwn = isConfigured || (url.HostNameType == UriHostNameType.Dns && url.Host.Contains('.'));
+        return new(address)
+        {
+            Known = isOwn || url.IsLoopback ? [address] : [],
+            IdBase = isOwn && url.Host != "localhost" ? address : null,
+        };
     }
 }

@@ -10,6 +10,9 @@ public sealed record AddressRecord(string Address) : ExtensibleRecord
     /// <summary>Every address under which the data has run. Stored links may begin with any of them.</summary>
     public IReadOnlyList<string> Known { get; init; } = [];
 
+    /// <summary>The known addresses that the owner has given up, so that they may belong to another site now.</summary>
+    public IReadOnlyList<string> Forgotten { get; init; } = [];
+
     /// <summary>The first public address, with which the ids in feeds begin; null until there is one.</summary>
     public string? IdBase { get; init; }
 

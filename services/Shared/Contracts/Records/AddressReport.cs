@@ -4,7 +4,7 @@ namespace Broadsheet.Contracts;
 /// <param name="Role">Whether this is the real site or a copy. Only the original sends anything.</param>
 /// <param name="Address">The public URL in the site's configuration.</param>
 /// <param name="OriginalAddress">The URL of the real site, or of the copy from which the data has returned.</param>
-/// <param name="FormerAddresses">The other URLs at which a site has run with this data.</param>
+/// <param name="FormerAddresses">The other URLs at which a site has run with this data, unless forgotten.</param>
 public sealed record AddressReport(
     SiteRole Role,
     string Address,

@@ -26,11 +26,14 @@ public static class AddressRules
     public static AddressRecord Visit(AddressRecord? record, SiteOptions site)
     {
         var address = ToOrigin(site.Address);
-        var declared = site.FormerAddresses.Where(url => !string.IsNullOrWhiteSpace(url)).Select(ToOrigin).ToList();
+        List<string> configured = [.. ListDeclared(site), address];
         var next = record ?? new(address);
-        var unknown = declared.Append(address).Except(next.Known).ToList();
+        var unknown = configured.Except(next.Known).ToList();
         if (unknown.Count > 0)
             next = next with { Known = [.. next.Known, .. unknown] };
+        var forgotten = next.Forgotten.Where(url => !configured.Select(ToAscii).Contains(ToAscii(url))).ToList();
+        if (forgotten.Count < next.Forgotten.Count)
+            next = next with { Forgotten = forgotten };
         if (site.IsCopy)
             next = next with { CopyAddress = address };
         if (GetRole(next, site) == SiteRole.Original)
@@ -42,16 +45,30 @@ public static class AddressRules
     public static AddressRecord Move(AddressRecord record, SiteOptions site)
     {
         var address = ToOrigin(site.Address);
-        var first = site
-            .FormerAddresses.Append(address)
-            .FirstOrDefault(url => !string.IsNullOrWhiteSpace(url) && !IsLocal(url));
-        return record with
-        {
-            Address = address,
-            CopyAddress = null,
-            IsInDoubt = null,
-            IdBase = record.IdBase ?? first?.TrimEnd('/'),
-        };
+        var first = ListDeclared(site).Append(address).FirstOrDefault(url => !IsLocal(url));
+        return record with { Address = address, CopyAddress = null, IsInDoubt = null, IdBase = record.IdBase ?? first };
+    }
+
+    /// <summary>The record without a former address, under HTTP and HTTPS. The role and the ids in feeds stay.</summary>
+    public static Result<AddressRecord> Forget(AddressRecord record, string url, SiteOptions site)
+    {
+        var present = ToAscii(site.Address);
+        if (IsOrigin(url) && ToAscii(url) == present)
+            return new Problem($"{url} is the site's present address. Change Site__Address first.", 409).WithCode(
+                "site.addressInUse"
+            );
+        var matches = record.Known.Where(known => IsMatch(known) && ToAscii(known) != present).ToList();
+        if (matches is [])
+            return new Problem($"{url} is not a former address. broadsheet address lists them.", 404).WithCode(
+                "site.addressUnknown"
+            );
+        if (ListDeclared(site).Any(IsMatch))
+            return new Problem($"Site__FormerAddresses names {url}. Remove it there and restart first.", 409).WithCode(
+                "site.addressDeclared"
+            );
+        return record with { Forgotten = [.. record.Forgotten.Union(matches)] };
+
+        bool IsMatch(string known) => IsOrigin(url) && ToAscii(known).Split("://")[1] == ToAscii(url).Split("://")[1];
     }
 
     /// <summary>The record after a restore. An answer also holds for later backups of the same site.</summary>
@@ -64,6 +81,7 @@ public static class AddressRules
         return restored with
         {
             Known = [.. restored.Known.Union(own.Known)],
+            Forgotten = [.. restored.Forgotten.Union(own.Forgotten)],
             CopyAddress = own.CopyAddress ?? restored.CopyAddress,
             // The original's backup does not tell what a copy has queued in the stores that were not lost.
             IsInDoubt = own.IsInDoubt ?? restored.IsInDoubt,
@@ -85,6 +103,9 @@ public static class AddressRules
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", PathAndQuery: "/" };
 
     internal static string ToOrigin(string address) => address.TrimEnd('/');
+
+    private static IEnumerable<string> ListDeclared(SiteOptions site) =>
+        site.FormerAddresses.Where(url => !string.IsNullOrWhiteSpace(url)).Select(ToOrigin);
 
     // Another port of the same host is a common place for a copy, but HTTPS needs another port too.
     private static bool IsSameSite(string? earlier, string present)

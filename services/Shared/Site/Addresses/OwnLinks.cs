@@ -14,22 +14,27 @@ public sealed class OwnLinks
     private const string Start = """(?<=^|"|">|url\('?)""";
     private const string End = """(?=$|[/?#"<\\])""";
 
+    // A forgotten address may be another site's now, but the uploads, channels and articles there were this one's.
+    private const string OwnPath =
+        """(?=/media/[0-9a-f]{32}/|(?:/[^/"<]+)?/_live/"""
+        + """|(?:/articles/|/[^"<?#]+/\d{4}/\d\d/\d\d/[^/"<?#]+-)[a-z0-9]{16}(?![\w-]))""";
+
     private readonly string address;
     private readonly Regex? formerOrigin;
     private readonly string[] formerHosts;
 
-    public OwnLinks(string address, IReadOnlyList<string> former)
+    public OwnLinks(string address, IReadOnlyList<string> former, params IReadOnlyList<string> forgotten)
     {
         this.address = address;
-        var urls = former.Select(url => new Uri(url)).ToList();
-        formerHosts = [.. urls.Select(url => url.Host)];
-        if (urls is [])
+        formerHosts = [.. former.Concat(forgotten).Select(url => new Uri(url).Host)];
+        if (formerHosts is [])
             return;
 
-        var inAscii = urls.Select(url => new UriBuilder(url) { Host = url.IdnHost }.Uri);
-        var authorities = string.Join('|', urls.Concat(inAscii).Select(url => Regex.Escape(url.Authority)).Distinct());
+        var origins = former
+            .Select(url => ToPattern(new(url)) + End)
+            .Concat(forgotten.Select(url => ToPattern(new(url)) + OwnPath));
         formerOrigin = new(
-            $"{Start}https?://(?:{authorities}){End}",
+            $"{Start}https?://(?:{string.Join('|', origins)})",
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
             TimeSpan.FromMilliseconds(RegexTimeout.Milliseconds)
         );
@@ -82,6 +87,9 @@ public sealed class OwnLinks
             },
             _ => record with { Json = Update(record.Json) },
         };
+
+    private static string ToPattern(Uri url) =>
+        $"(?:{Regex.Escape(url.Authority)}|{Regex.Escape(new UriBuilder(url) { Host = url.IdnHost }.Uri.Authority)})";
 
     private string KeepHttps(Match origin) =>
         origin.Value.StartsWith("https:", StringComparison.OrdinalIgnoreCase) ? origin.Value : address;

@@ -11,13 +11,14 @@ public sealed class SiteAddresses
     {
         var record = AddressRules.Visit(stored, site);
         var address = AddressRules.ToOrigin(site.Address);
-        List<string> former = [.. record.Known.Except([address])];
+        AllFormer = [.. record.Known.Except([address])];
+        List<string> former = [.. AllFormer.Except(record.Forgotten)];
         var origin = record.Address == address ? record.CopyAddress ?? address : record.Address;
         Report = new(AddressRules.GetRole(record, site), address, origin, former);
         IsFromTrial = AddressRules.IsLocal(record.Address);
         // A proxy or a health check may still use a loopback address, and must not be redirected.
         PublicFormer = [.. former.Select(url => new Uri(url)).Where(url => !url.IsLoopback)];
-        Links = new(address, former);
+        Links = new(address, former, record.Forgotten);
         idBase = record.IdBase ?? address;
     }
 
@@ -30,6 +31,9 @@ public sealed class SiteAddresses
 
     /// <summary>The former addresses that readers and other services may have.</summary>
     public IReadOnlyList<Uri> PublicFormer { get; }
+
+    /// <summary>The former addresses with the forgotten ones, to recognise what the site made under them.</summary>
+    public IReadOnlyList<string> AllFormer { get; }
 
     public OwnLinks Links { get; }
 
