@@ -1,13 +1,19 @@
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Rendering.Branding;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
 
 /// <summary>Keeps the subsections of the menu's sections in memory, so that a nested menu costs no query.</summary>
-internal sealed class SubsectionMenus(IReadModel model, PageEvictor evictor, IOptions<SiteOptions> site)
+internal sealed class SubsectionMenus(
+    IReadModel model,
+    ThemeCatalog themes,
+    PageEvictor evictor,
+    IOptions<SiteOptions> site
+)
 {
     private volatile ILookup<string, Section> byParent = Array.Empty<Section>().ToLookup(section => section.Address);
     private volatile bool isUsed;
@@ -22,10 +28,10 @@ internal sealed class SubsectionMenus(IReadModel model, PageEvictor evictor, IOp
         return [.. byParent[parent]];
     }
 
-    /// <summary>Reads them at the start, and again only once a theme has asked for subsections.</summary>
+    /// <summary>Reads them at the start, and again only for a theme that shows subsections.</summary>
     public async Task RefreshAsync(CancellationToken cancellation)
     {
-        if (!isUsed && announced is not null)
+        if (announced is not null && !isUsed && !themes.Active.MayNestMenus)
             return;
         const int Take = PageContextBuilder.OutermostSections;
         var publication = PublicationProfile.For(site.Value);

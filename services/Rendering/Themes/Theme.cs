@@ -24,6 +24,7 @@ internal sealed record Theme
         templatesWithBlocks = Array.FindAll(fronts, name =>
             !Templates.ContainsKey($"templates/{name}.liquid") || Mentions(name + ".blocks")
         );
+        MayNestMenus = Mentions("children");
 
         bool Mentions(string variable) => sources.Values.Any(text => text.Contains(variable, StringComparison.Ordinal));
     }
@@ -34,6 +35,8 @@ internal sealed record Theme
 
     /// <summary>Its own templates and partials, by path.</summary>
     public IReadOnlyDictionary<string, TemplateFile> Templates { get; }
+
+    public bool MayNestMenus { get; }
 
     public bool IsBuiltIn => Version.Id == ShippedThemes.BuiltInId;
 
