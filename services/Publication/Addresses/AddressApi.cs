@@ -59,8 +59,8 @@ internal static class AddressApi
             .Accepts<ForgetRequest>("application/json")
             .WithSummary("Forget a former address, so that links to it stay as written")
             .WithDescription(
-                "The site no longer answers there. Links to its own articles, uploads and channels still follow it, and "
-                    + "the ids in feeds stay. The response is 409 for the present address and for one in "
+                "The site no longer answers there. Links to its own articles, uploads and channels still follow it, "
+                    + "and the ids in feeds stay. The response is 409 for the present address and for one in "
                     + "`Site__FormerAddresses`."
             )
             .ProducesProblem(400)

@@ -6,7 +6,7 @@ using AngleSharp.Text;
 
 namespace Broadsheet.Rendering.Themes;
 
-/// <summary>The words of a part of a page, in a form that a theme's choice of case and spacing does not change.</summary>
+/// <summary>The words of a page's part, in a form that a theme's choice of case and spacing does not change.</summary>
 /// <param name="Url">The target without query and fragment if the part is a link; else null.</param>
 /// <param name="Text">The result of <see cref="Fold"/>.</param>
 internal sealed record PageWords(string? Url, string Text)

@@ -10,7 +10,7 @@ public sealed record MirrorsChanged
     /// <summary>The key of the only site record of its kind.</summary>
     public const string Key = "site";
 
-    /// <summary>Ingestion's route for it. Below <c>/api</c>, the gateway forwards only the routes in its table.</summary>
+    /// <summary>Ingestion's route for it. Below <c>/api</c>, the gateway forwards only declared routes.</summary>
     public const string Path = "/api/inner/mirrors";
 
     /// <summary>Every mirror that was ever switched or checked. Others are on, and not known to be reachable.</summary>

@@ -18,7 +18,7 @@ public static class AddressEvidence
 
     /// <summary>The record of a site that had a URL.</summary>
     /// <param name="url">A URL at which the site was reached. An internal one is no base for links and ids.</param>
-    /// <param name="isConfigured">Whether it is known to have been the site's address, however internal it looks.</param>
+    /// <param name="isConfigured">Whether it surely was the site's address, however internal it looks.</param>
     public static AddressRecord CreateRecord(Uri url, bool isConfigured)
     {
         var address = url.GetLeftPart(UriPartial.Authority);

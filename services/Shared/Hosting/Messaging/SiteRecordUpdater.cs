@@ -40,7 +40,7 @@ public sealed partial class SiteRecordUpdater(
     /// <summary>Applies records to memory alone.</summary>
     public Task ShowAsync(IReadOnlyList<SiteRecord> changed) => TellAsync(records.Apply(changed));
 
-    /// <summary>Shows the mirrors' states as an Ingestion up to release 0.6 tells them: without a site record.</summary>
+    /// <summary>Shows the mirrors' states from an Ingestion up to release 0.6, which has no record of them.</summary>
     internal Task ShowMirrorsAsync(MirrorsChanged state) => TellAsync(records.ApplyMirrors(state));
 
     /// <summary>Makes this process follow a change of the configuration that lies beneath the settings.</summary>

@@ -49,7 +49,7 @@ public static class AddressRules
         return record with { Address = address, CopyAddress = null, IsInDoubt = null, IdBase = record.IdBase ?? first };
     }
 
-    /// <summary>The record without a former address, under HTTP and HTTPS. The role and the ids in feeds stay.</summary>
+    /// <summary>The record without a former address, under HTTP and HTTPS. The role and feed ids stay.</summary>
     public static Result<AddressRecord> Forget(AddressRecord record, string url, SiteOptions site)
     {
         var present = ToAscii(site.Address);
