@@ -1,12 +1,16 @@
+using System.Reflection;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 using Broadsheet.Api;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Followers;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.People;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
+using MassTransit;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -107,6 +111,36 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
                 && !WithoutKey.Any(prefix => path.StartsWith(prefix, StringComparison.Ordinal))
             select path
         );
+    }
+
+    [Fact, Trait("level", "quick")]
+    public void Every_consumer_declares_how_it_copes_with_lost_events()
+    {
+        var types = Directory
+            .EnumerateFiles(AppContext.BaseDirectory, "Broadsheet.*.dll")
+            .Where(path => !Path.GetFileName(path).Contains(".Tests."))
+            .SelectMany(path => Assembly.LoadFrom(path).GetTypes())
+            .ToLookup(type => type.Name);
+        var consumers = types
+            .SelectMany(same => same)
+            .Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IConsumer)))
+            .ToList();
+        Assert.True(consumers.Count > 20);
+        Assert.Empty(consumers.Where(consumer => !HasCatchUp(consumer)).Select(consumer => consumer.Name));
+
+        bool HasCatchUp(Type consumer)
+        {
+            if (consumer.IsAssignableTo(typeof(WithdrawalConsumer)))
+                return true;
+            // Articles are followed in one way.
+            if (
+                consumer.IsAssignableTo(typeof(IConsumer<ArticlePublished>))
+                || consumer.IsAssignableTo(typeof(IConsumer<ArticleWithdrawn>))
+            )
+                return false;
+            var declared = consumer.GetCustomAttribute<CatchUpAttribute>();
+            return declared?.By is { } name ? types.Contains(name) : declared?.NotNeeded is { Length: > 0 };
+        }
     }
 
     [Fact, Trait("level", "quick")]

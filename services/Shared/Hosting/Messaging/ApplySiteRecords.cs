@@ -4,6 +4,7 @@ using MassTransit;
 namespace Broadsheet.Hosting.Messaging;
 
 /// <summary>Applies the changed site records that Ingestion announces. Every process gets the event.</summary>
+[CatchUp(By = nameof(SiteRecordReplica))]
 internal sealed class ApplySiteRecords(SiteRecordUpdater updater)
     : IConsumer<SiteRecordsChanged>,
         IConsumer<MirrorsChanged>
