@@ -1,4 +1,6 @@
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Publication.Library;
@@ -11,6 +13,7 @@ namespace Broadsheet.Publication;
 internal sealed class PublicationEraser(
     FrontStore fronts,
     MediaLibrary library,
+    StorageClient storage,
     DocumentCollection<SiteRecordRow> rows,
     DocumentCollection<MediaEntry> entries
 ) : ModuleEraser
@@ -42,7 +45,7 @@ internal sealed class PublicationEraser(
 
     public override async Task<IEnumerable<string>> EraseAsync(DraftErasure erasure, CancellationToken cancellation) =>
         [
-            .. await fronts.EraseAsync(erasure.ArticleIds, erasure.Media, cancellation),
+            .. await EraseFromFrontsAsync(erasure, cancellation),
             // A picture that outlives an expired item keeps its caption and credit.
             .. await library.PrepareErasureAsync(
                 erasure.IsExpiry ? [] : erasure.ArticleIds,
@@ -67,6 +70,20 @@ internal sealed class PublicationEraser(
         await fronts.RemovePictureAsync(id, null, cancellation);
         if (isDeleted)
             await library.RemoveAsync(id, cancellation);
+    }
+
+    // Returns the media that other slots keep. A withdrawn picture is not kept, even if the event of its withdrawal has
+    // not arrived: once its article is erased, nothing would say that it is withdrawn, and readers would get it again.
+    private async Task<IEnumerable<string>> EraseFromFrontsAsync(DraftErasure erasure, CancellationToken cancellation)
+    {
+        var inSlots = (await fronts.EraseAsync(erasure.ArticleIds, erasure.Media, cancellation)).ToList();
+        if (inSlots.Count == 0)
+            return [];
+        var statuses = await storage.Media.ListStatusesAsync(inSlots, cancellation).RequireAsync();
+        var withdrawn = statuses.Where(status => status.IsWithdrawn).Select(status => status.Id).ToList();
+        foreach (var id in withdrawn)
+            await fronts.RemovePictureAsync(id, null, cancellation);
+        return inSlots.Except(withdrawn);
     }
 
     // The files that somebody has uploaded, or has edited in the library. The picture of an expired item that a
