@@ -79,11 +79,17 @@ internal static class BackupOrigin
         var bodies = deliveries.Select(line => (string?)JsonNode.Parse(line)!["body"]);
         if (await AddressEvidence.FindAnnouncedUrlAsync(bodies) is { } announced)
             return AddressEvidence.CreateRecord(announced, isConfigured: true);
-        if (!Uri.TryCreate(manifest.Site, UriKind.Absolute, out var url) || url == site.Address)
-            return null;
-
+        var present = new Uri((await site.GetAsync<AddressReport>(AddressCommand.Endpoint, cancellation)).Address);
+        AddressRecord? record = null;
         // A site whose own address has this host had it under the other port too.
-        var present = await site.GetAsync<AddressReport>(AddressCommand.Endpoint, cancellation);
-        return AddressEvidence.CreateRecord(url, isConfigured: url.Host == new Uri(present.Address).Host);
+        if (Uri.TryCreate(manifest.Site, UriKind.Absolute, out var url) && url != site.Address)
+            record = AddressEvidence.CreateRecord(url, isConfigured: url.Host == present.Host);
+        if (record?.IdBase is null && !present.IsLoopback && url != present)
+            await Console.Error.WriteLineAsync(
+                $"The backup does not name its site's public address. If that was not {present}, links keep the old one "
+                    + "and feed readers see each article again. To avoid that, name it in Site__FormerAddresses__0, "
+                    + "and restore into an empty site."
+            );
+        return record;
     }
 }
