@@ -11,7 +11,7 @@ namespace Broadsheet.Webhooks;
 internal sealed class WebhookFollower(SubscriberStore store, DeliveryQueue queue, FollowerContext context)
     : RecipientFollower<Subscriber>("webhook-catch-up", context)
 {
-    // The events of the latest versions are still under way, and tell of the versions between them too.
+    // While the bus works, the events of the latest versions are under way, and tell of the versions between them too.
     private static readonly TimeSpan EventLead = TimeSpan.FromSeconds(30);
 
     // The wrong clock may have made the records of earlier messages expire.
@@ -54,7 +54,7 @@ internal sealed class WebhookFollower(SubscriberStore store, DeliveryQueue queue
         // A webhook gets nothing from before it was added.
         if (webhook.Created > start && !StoredTimes.IsAhead(webhook.Created, now))
             start = webhook.Created;
-        var end = new[] { StartedAt, now - EventLead }.Max();
+        var end = Context.Bus.IsConnected ? new[] { StartedAt, now - EventLead }.Max() : now;
         if (line.Posts is { } posts)
             return posts
                 .Where(post => post.Updated >= webhook.Created && post.Updated <= end)

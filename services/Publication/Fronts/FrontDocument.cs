@@ -38,7 +38,7 @@ internal sealed record FrontDocument(string Id) : ExtensibleRecord, IDocument
     /// <summary>Past and scheduled launches, in the order of their times.</summary>
     public IReadOnlyList<FrontLaunch> Launches { get; init; } = [];
 
-    /// <summary>Storage's time up to which withdrawn pictures have left its slots; null from earlier releases.</summary>
+    /// <summary>The position of <see cref="FrontFollower"/> for this front; null from earlier releases.</summary>
     public DateTimeOffset? CaughtUp { get; init; }
 
     public bool HasPictures() => ListSlots().Any(slot => slot.Picture is not null);

@@ -9,7 +9,6 @@ internal sealed class ReadModelSync : ExportSync
     private readonly ReadModelUpdater updater;
     private readonly LivePostUpdater postUpdater;
     private readonly IReadModel model;
-
     private readonly bool hasBroker;
 
     // Number of times that the model was emptied: in total, before this read began, and before the last complete read

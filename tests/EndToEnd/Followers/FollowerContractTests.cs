@@ -100,6 +100,20 @@ public sealed class FollowerContractTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_erasure_that_overtakes_the_event_of_its_kill_leaves_nothing()
+    {
+        await PublishAsync();
+        site.Trap.IsSet = true;
+        await KillAsync();
+        Assert.InRange((await Story.SendAsync("POST /erase")).Status, 200, 202);
+
+        await site.AdvanceAsync(CatchUp);
+
+        Assert.Equal(404, await picture.GetStatusAsync());
+        await AssertAsync(Killed);
+    }
+
+    [Fact]
     public async Task A_restart_makes_up_for_lost_events_at_once()
     {
         site.Trap.IsSet = true;
@@ -191,6 +205,11 @@ public sealed class FollowerContractTests : IAsyncLifetime
 
         Assert.Equal(Killed.Keys.Order(), await ListLateAsync(atLeast: 60));
         Assert.Matches(@"social-articles: \d+ s behind", (await CommandLine.RunAsync(site, "status")).Output);
+
+        await site.AdvanceAsync(CatchUp);
+        await site.ReplayAsync(site.Trap.Caught);
+        await site.AdvanceAsync(TimeSpan.FromMinutes(1));
+        Assert.Empty(await ListLateAsync(atLeast: 1));
     }
 
     [Fact]

@@ -34,7 +34,6 @@ internal static class OpenSearchRegistration
                 services.GetRequiredService<OpenSearchMonitor>().Rebuild
             ));
         builder.AddStartCheck(services => services.GetRequiredService<OpenSearchClient>());
-
         builder.AddExportSync<OpenSearchExportSync>("index");
         builder.AddFollower<OpenSearchRebuild>();
         // Only a warning: another process would fare no better, and an all-in-one site still serves its pages.

@@ -15,7 +15,7 @@ public abstract class ArticleFollower : Job
     /// <summary>Time between two catch-ups while events arrive.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
 
-    /// <summary>Each catch-up reads this much again. Larger than any clock difference among Storage's processes.</summary>
+    /// <summary>Each catch-up reads this much again, since the clocks of Storage's processes may differ.</summary>
     public static readonly TimeSpan Overlap = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan IntervalWhileCutOff = TimeSpan.FromSeconds(3);
@@ -23,7 +23,9 @@ public abstract class ArticleFollower : Job
 
     private long caughtUpAt;
     private TimeSpan eventDelay;
-    private volatile bool isInUse;
+
+    // An event or a catch-up has failed since the last complete catch-up.
+    private volatile bool hasFailed;
 
     /// <param name="name">Its name as a job.</param>
     /// <param name="context">The services of the process.</param>
@@ -44,20 +46,16 @@ public abstract class ArticleFollower : Job
     {
         get
         {
-            if (!isInUse)
+            if (!IsInUse)
                 return null;
-            var uncertain = TimeSinceCatchUp;
-            if (HasFailed || !Context.Bus.IsConnected || uncertain > Interval + Overlap)
-                return uncertain;
-            // A repeated event may be much older than the last catch-up.
-            return eventDelay < uncertain ? eventDelay : uncertain;
+            var isBlocked = hasFailed || !Context.Bus.IsConnected || TimeSinceCatchUp > Interval + Overlap;
+            return isBlocked ? TimeSinceCatchUp : eventDelay;
         }
     }
 
     protected FollowerContext Context { get; }
 
-    /// <summary>Whether an event or a catch-up has failed since the last complete catch-up.</summary>
-    protected bool HasFailed { get; private set; }
+    private protected bool IsInUse { get; set; }
 
     /// <summary>Time since the last complete catch-up began, or since the start.</summary>
     protected TimeSpan TimeSinceCatchUp => Context.Time.GetElapsedTime(Volatile.Read(ref caughtUpAt));
@@ -75,11 +73,12 @@ public abstract class ArticleFollower : Job
         {
             await ApplyAsync(changes, cancellation);
             var delay = Context.Time.Now() - changes.Min(change => change.StoredAt);
-            eventDelay = delay > TimeSpan.Zero ? delay : TimeSpan.Zero;
+            // An event from before the last catch-up brings nothing new, however late it is.
+            eventDelay = delay > TimeSpan.Zero && delay < TimeSinceCatchUp ? delay : TimeSpan.Zero;
         }
         catch
         {
-            HasFailed = true;
+            hasFailed = true;
             throw;
         }
     }
@@ -90,18 +89,18 @@ public abstract class ArticleFollower : Job
         var startedAt = Context.Time.GetTimestamp();
         try
         {
-            isInUse = await CatchUpAsync(stopping);
+            IsInUse = await CatchUpAsync(stopping);
         }
         catch
         {
-            isInUse = true;
-            HasFailed = true;
+            IsInUse = true;
+            hasFailed = true;
             throw;
         }
         Volatile.Write(ref caughtUpAt, startedAt);
-        HasFailed = false;
+        hasFailed = false;
         eventDelay = TimeSpan.Zero;
-        NextPause = isInUse && !Context.Bus.IsConnected ? IntervalWhileCutOff : Interval;
+        NextPause = IsInUse && !Context.Bus.IsConnected ? IntervalWhileCutOff : Interval;
     }
 
     /// <summary>Does the module's work for changed articles, withdrawn ones included.</summary>

@@ -17,6 +17,7 @@ public abstract partial class ExportSync : ArticleFollower
 
     private readonly CutOffTimer cutOff;
     private bool hasCheckpoint;
+    private volatile bool isRetrying;
     private string? progressInMemory;
 
     // Set when the service has lost its data, so that no progress from before counts.
@@ -52,7 +53,7 @@ public abstract partial class ExportSync : ArticleFollower
     protected ILogger Logger { get; }
 
     /// <inheritdoc />
-    protected override bool HasWork => HasFailed;
+    protected override bool HasWork => isRetrying;
 
     /// <summary>Whether the broker has long been away, and the last complete run began more than a time ago.</summary>
     public bool IsCutOff(TimeSpan maxLag) => cutOff.IsExpired && TimeSinceCatchUp > maxLag;
@@ -125,10 +126,12 @@ public abstract partial class ExportSync : ArticleFollower
         {
             await SyncOnceAsync(stopping);
             NotReadyReason = null;
+            isRetrying = false;
             return true;
         }
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
+            isRetrying = true;
             IsCatchingUp = false;
             // Data from an earlier run is served while Storage is away.
             if (hasCheckpoint)

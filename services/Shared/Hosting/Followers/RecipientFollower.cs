@@ -40,7 +40,8 @@ public abstract class RecipientFollower<T>(string name, FollowerContext context)
     )
     {
         var recipients = await ListAsync(cancellation);
-        if (recipients.Count > 0)
+        IsInUse = recipients.Count > 0;
+        if (IsInUse)
             await ApplyAsync(recipients, changes, exportedAt: null, cancellation);
     }
 

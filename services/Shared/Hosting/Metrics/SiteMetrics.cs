@@ -66,7 +66,7 @@ public static class SiteMetrics
     public static Gauge<long> JobFailures { get; } =
         Meter.CreateGauge<long>("broadsheet.job.failures", "{run}", "Runs of a job that have failed in a row.");
 
-    /// <summary>Time by which a follower of articles is behind Storage, by <c>job.name</c>; 0 if it is unused.</summary>
+    /// <summary>Time by which a follower is behind Storage, by <c>job.name</c>; 0 if it is unused.</summary>
     public static Gauge<double> FollowerLag { get; } =
         Meter.CreateGauge<double>("broadsheet.follower.lag", "s", "Time by which a module is behind the articles.");
 
