@@ -10,8 +10,8 @@ namespace Broadsheet.Tests.Unit.Contracts;
 
 /// <summary>
 /// The wire format of each event is approved in <c>Approved/*.json</c>. Events are written exactly like this, and
-/// the forms of earlier releases, <c>Earlier/*.json</c>, are still read. To approve a new field, copy the released file
-/// there and add the field to the approved one. Fields must not be removed or renamed.
+/// the forms of earlier releases, <c>Earlier/*.json</c>, are still read. To approve a new field, copy the approved file
+/// there and then add the field. Fields must not be removed or renamed.
 /// </summary>
 public sealed class EventFormatTests
 {
@@ -417,9 +417,11 @@ public sealed class EventFormatTests
     {
         var approved = File.ReadAllText(GetApprovedPath(message.GetType().Name));
         var written = JsonSerializer.Serialize(message, message.GetType(), BusJsonOptions);
+        var differences = ListDifferences(JsonNode.Parse(approved), JsonNode.Parse(written), "$").ToList();
         Assert.True(
-            JsonNode.DeepEquals(JsonNode.Parse(approved), JsonNode.Parse(written)),
-            $"Approved:\n{approved}\nWritten:\n{written}"
+            differences is [],
+            $"{string.Join('\n', differences)}\nFor a new field, give it a value in this class, copy the file of Approved to "
+                + $"Earlier/{message.GetType().Name}.NUMBER.json, and then add the field in Approved."
         );
         var read = JsonSerializer.Deserialize(approved, message.GetType(), BusJsonOptions);
         Assert.Equal(written, JsonSerializer.Serialize(read, message.GetType(), BusJsonOptions));
@@ -517,4 +519,16 @@ public sealed class EventFormatTests
 
     private static string GetApprovedPath(string name) =>
         Path.Combine(ProjectReferenceTests.RepositoryRoot, "tests/Unit/Contracts/Approved", name + ".json");
+
+    private static IEnumerable<string> ListDifferences(JsonNode? approved, JsonNode? written, string path)
+    {
+        if (approved is not JsonObject before || written is not JsonObject after)
+            return JsonNode.DeepEquals(approved, written) ? [] : [$"{path} was {approved} and is {written}"];
+        var names = before.Concat(after).Select(field => field.Key).Distinct();
+        return names.SelectMany(name =>
+            before.ContainsKey(name) == after.ContainsKey(name)
+                ? ListDifferences(before[name], after[name], $"{path}.{name}")
+                : [$"{path}.{name} is in only one of the approved and the written event"]
+        );
+    }
 }
