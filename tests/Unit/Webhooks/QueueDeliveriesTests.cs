@@ -1,4 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Followers;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Ingestion;
 using Broadsheet.Site;
 using Broadsheet.Stores.Documents;
@@ -7,6 +9,7 @@ using Broadsheet.Webhooks;
 using MassTransit;
 using MassTransit.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Xunit;
 
@@ -33,6 +36,11 @@ public sealed class QueueDeliveriesTests : IAsyncLifetime, IReceiveObserver
             .AddSingleton<SubscriberStore>(store)
             .AddSingleton(Options.Create(new SiteOptions { Address = "https://paper.example" }))
             .AddSingleton(TimeProvider.System)
+            .AddSingleton(
+                new FollowerContext(null!, new(NullLogger<BusConnectionMonitor>.Instance), TimeProvider.System)
+            )
+            .AddSingleton<DeliveryQueue>()
+            .AddSingleton<WebhookFollower>()
             .AddMassTransitTestHarness(TextWriter.Null, bus => new WebhooksModule().AddConsumers(bus))
             .BuildServiceProvider(true);
         bus = services.GetRequiredService<ITestHarness>();
