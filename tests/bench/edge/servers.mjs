@@ -1,6 +1,7 @@
 // Starts the servers that the benches of the edge compare: the gateway in Release, and nginx and Varnish from Debian's
 // packages. Each has its own folder. At the end all servers are stopped and all folders removed.
 import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -224,6 +225,9 @@ export const serviceSettings = port =>
 export async function gateway(rendering, { core, tlsPort, settings = [], env = {} } = {}) {
   const port = await freePort(),
     own = folder('gateway');
+  // Stands in for the other services, which are down.
+  const absent = createServer(socket => socket.destroy()).unref();
+  await once(absent.listen(0, '127.0.0.1'), 'listening');
   const process_ = start(
     'dotnet',
     [
@@ -234,9 +238,7 @@ export async function gateway(rendering, { core, tlsPort, settings = [], env = {
       own,
       `--Site:Address=http://127.0.0.1:${port}`,
       `--Services:rendering=http://127.0.0.1:${rendering}`,
-      '--Services:ingestion=http://127.0.0.1:9',
-      '--Services:search=http://127.0.0.1:9',
-      '--Services:storage=http://127.0.0.1:9',
+      ...['ingestion', 'search', 'storage'].map(name => `--Services:${name}=http://127.0.0.1:${absent.address().port}`),
       '--Services:Token=service-token-of-the-benches-0123456789',
       ...settings,
     ],
