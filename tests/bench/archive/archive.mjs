@@ -16,6 +16,7 @@ import { createInterface } from 'node:readline';
 import { options, table } from '../edge/servers.mjs';
 import { key, machine, site, sleep } from '../ingestion/site.mjs';
 import { writePosts } from './posts.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const chosen = options(import.meta.url, { posts: '10000,100000', formats: 'ndjson,wordpress,ghost', kill: false });
 const [sizes, formats] = [chosen.posts.split(',').map(Number), chosen.formats.split(',')];
@@ -89,7 +90,7 @@ async function withSite(format, count, act) {
 
 const measure = (format, count) =>
   withSite(format, count, async (it, path) => {
-    await sleep(5_000);
+    await sleep(shortenInSmokeRun(5) * 1_000);
     // Without mapped files, which the system takes back when it needs the room.
     const own = () => readFileSync(`/proc/${it.process.pid}/status`, 'utf8').match(/RssAnon:\s+(\d+)/)[1] / 1024;
     const [idle, idleOwn, started] = [it.memory().now, own(), Date.now()];
@@ -142,7 +143,7 @@ const rows = runs.map(run => {
   const share = rate(run) / rate(runs.find(other => other.format === 'ndjson' && other.count === run.count));
   const growth = rate(runs.find(other => other.format === run.format)) / rate(run);
   const name = `${run.format}, ${run.count}`;
-  if (run.format !== 'ndjson') {
+  if (enforcesGoals && run.format !== 'ndjson') {
     if (share < 0.5) faults.push(`${name}: less than half the rate of NDJSON`);
     if (growth > 1.5) faults.push(`${name}: not linear`);
     if (run.memory >= 300) faults.push(`${name}: ${run.memory} MB above idle`);

@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { options, table } from '../edge/servers.mjs';
 import { key, machine, site, sleep } from '../ingestion/site.mjs';
 import { writePosts } from './posts.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const chosen = options(import.meta.url, { posts: '10000,100000' });
 const downloads = { export: '/api/export/wxr.tar', backup: '/api/backup/archive.tar' };
@@ -36,10 +37,10 @@ async function fill(it, count) {
 // After a start, Search and Rendering read all that has changed since two minutes before their last check. That work
 // must not count as the export's.
 async function settle(it) {
-  await sleep(125_000);
+  await sleep(shortenInSmokeRun(125) * 1_000);
   await it.kill();
   await it.start(900);
-  await sleep(15_000);
+  await sleep(shortenInSmokeRun(15) * 1_000);
 }
 
 function readOwnMemory(it) {
@@ -50,7 +51,7 @@ function readOwnMemory(it) {
 async function measure(it, path) {
   await it.kill();
   await it.start();
-  await sleep(15_000);
+  await sleep(shortenInSmokeRun(15) * 1_000);
   const idle = readOwnMemory(it);
   let most = idle;
   const sampling = setInterval(() => (most = Math.max(most, readOwnMemory(it))), 50);
@@ -89,8 +90,10 @@ for (const count of chosen.posts.split(',').map(Number)) {
 const exports = runs.filter(run => run.name === 'export');
 const smallest = exports[0];
 const largest = exports.at(-1);
-if (largest.most > 1.2 * smallest.most) faults.push('memory grows with the archive');
-if (largest.seconds / largest.count > (1.5 * smallest.seconds) / smallest.count) faults.push('time is not linear');
+if (enforcesGoals) {
+  if (largest.most > 1.2 * smallest.most) faults.push('memory grows with the archive');
+  if (largest.seconds / largest.count > (1.5 * smallest.seconds) / smallest.count) faults.push('time is not linear');
+}
 console.log(machine());
 table([
   ['articles', 'file MB', 's', 'a second', 'most MB', 'MB above idle'],

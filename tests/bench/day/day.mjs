@@ -18,6 +18,7 @@ import { Load } from './load.mjs';
 import { listLosses } from './losses.mjs';
 import { openPaper } from './paper.mjs';
 import { addAudience, addNewsroom, addReaders, addWire, correct } from './people.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const defaults = { minutes: 60, articles: 5_000, subscribers: 10_000, pages: 200, programs: builtPrograms };
 const { minutes, articles, subscribers, pages, programs } = options(import.meta.url, defaults);
@@ -28,7 +29,7 @@ const sum = values => values.reduce((total, value) => total + value, 0);
 
 const paper = await openPaper(programs, { articles, subscribers, members: (minutes + 1) * 4 + 60 });
 const idle = new Load();
-for (let round = 0; round < 100; round++) await correct(paper, new Load());
+for (let round = 0; round < shortenInSmokeRun(100); round++) await correct(paper, new Load());
 await rest(paper, 600);
 for (let round = 0; round < 100; round++) await correct(paper, idle);
 
@@ -38,7 +39,7 @@ addWire(paper, load);
 addNewsroom(paper, load);
 addAudience(paper, load);
 // The first minute compiles the programs. Its failures count, but not its times.
-await pause(60_000);
+await pause(shortenInSmokeRun(60) * 1_000);
 load.times.clear();
 const usedBefore = Object.values(paper.processes).map(cpu);
 
@@ -68,7 +69,7 @@ table([
   ...Object.keys(paper.processes).map((name, at) => [name, cores[at], ...memory.map(all => all[at] ?? '')]),
   ['all', sum(cores), ...memory.map(sum)],
 ]);
-if (sum(memory[3]) > allowedGrowth * sum(memory[2])) faults.push('The memory has not levelled off.');
+if (enforcesGoals && sum(memory[3]) > allowedGrowth * sum(memory[2])) faults.push('The memory has not levelled off.');
 console.log(
   `${paper.sent.size} articles, ${paper.comments.length} comments and ${paper.mails.size} mails were checked.`,
 );

@@ -1,17 +1,17 @@
 #!/usr/bin/env node
 // CPU time of an uncached home page with twelve blocks, beside the automatic one, on SQLite and on MongoDB.
 //
-//   tests/bench/run blocks [--articles 400] [--rounds 3] [--no-build]
+//   tests/bench/run blocks [--articles 400] [--rounds 3] [--pages 200] [--no-build]
 //
 // Each store is measured again with ten times the articles. The time is that of all the site's processes and of the
 // database. An event on the broker drops the page before each request, and its cost is subtracted. Needs a broker and
 // MongoDB: see tests/backing/setup --help.
 import { cpu, median, options, table, until, uptime } from './servers.mjs';
 import { announcer, article, ask, distributed, KEY, oneProcess, publish, rest } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
-const { articles, rounds } = options(import.meta.url, { articles: 400, rounds: 3 });
-const PAGES = 200;
-const WARM_UP_ROUNDS = 3;
+const { articles, rounds, pages } = options(import.meta.url, { articles: 400, rounds: 3, pages: 200 });
+const WARM_UP_ROUNDS = shortenInSmokeRun(3);
 
 const sources = [
   ...[0, 1, 2, 3, 4, 5].map(at => ({ source: 'section', name: article(at).section })),
@@ -44,11 +44,11 @@ async function measure(site, tag) {
     return tag !== 'home' || response.headers['x-cache'] === 'miss';
   };
   const before = used();
-  for (let page = 0; page < PAGES; page++) {
+  for (let page = 0; page < pages; page++) {
     site.drop([tag]);
     await until('an uncached page', isDone, 60, 1);
   }
-  return ((used() - before) * 1000) / PAGES;
+  return ((used() - before) * 1000) / pages;
 }
 
 async function compare(site) {

@@ -11,9 +11,10 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { folder, freePort, install, load, median, options, root, start, table, until, uptime } from './servers.mjs';
 import { article, ask, launch, pathOf, post, ready } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { rounds, seconds } = options(import.meta.url, { rounds: 5, seconds: 3 });
-const warmUpRounds = 3;
+const warmUpRounds = shortenInSmokeRun(3);
 install('wrk');
 const proxies = process.env.BROADSHEET_TEST_PROXIES ?? folder('proxies');
 execFileSync(join(root, 'tests/proxies/setup'), [proxies], { stdio: 'inherit', timeout: 600_000 });

@@ -32,6 +32,7 @@ import {
   uptime,
   varnish,
 } from './servers.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { rounds, seconds, connections, paced, zipf, pages, only } = options(import.meta.url, {
   rounds: 5,
@@ -136,9 +137,10 @@ for (const server of servers) {
         ),
     );
   // Warm up until the just-in-time compiler is done.
-  for (let asked = 0, time = 0; asked < 600_000 && time < 10; time++)
-    asked += (await load(server, '/', { seconds: 4, connections, script })).requests;
-  if (!zipf) await load(server, '/', { seconds: 4, connections: 200, script: pausing });
+  const warmUpSeconds = shortenInSmokeRun(4);
+  for (let asked = 0, time = 0; asked < 600_000 && time < shortenInSmokeRun(10); time++)
+    asked += (await load(server, '/', { seconds: warmUpSeconds, connections, script })).requests;
+  if (!zipf) await load(server, '/', { seconds: warmUpSeconds, connections: 200, script: pausing });
 }
 
 const results = new Map(servers.map(server => [server.name, []])),

@@ -9,6 +9,7 @@ import { createServer, request as ask, Agent } from 'node:http';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { folder, gateway, install, load, options, pause, resident, stop, table, uptime } from './servers.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { readers, addresses, seconds, longest } = options(import.meta.url, {
   readers: 1000,
@@ -113,7 +114,7 @@ rows.push(['real pages still kept', `${kept.filter(answer => answer.cache === 'h
 // broker.
 stop(server.process);
 server = await gateway(port, { core: 0, settings: ['--Gateway:Life=00:00:02'] });
-for (let time = 0; time < 3; time++) await load(server, '/', { seconds: 4 });
+for (let time = 0; time < 3; time++) await load(server, '/', { seconds: shortenInSmokeRun(4) });
 const up = await load(server, '/', { seconds });
 rendering.close();
 rendering.closeAllConnections();

@@ -10,6 +10,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { folder, options, pause, table } from './servers.mjs';
 import { launch, ready } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { connections, megabytes, hold, program } = options(import.meta.url, {
   connections: 500,
@@ -99,7 +100,8 @@ for (const address of ADDRESSES)
     state.stopping = true;
     for (const socket of state.sockets) socket.destroy();
     let after = memory();
-    for (const end = Date.now() + 60_000; Date.now() < end && after > before + 10; await pause(500)) after = memory();
+    const waitMs = shortenInSmokeRun(60) * 1_000;
+    for (const end = Date.now() + waitMs; Date.now() < end && after > before + 10; await pause(500)) after = memory();
     rows.push([
       address[0].replace(/0{8,}/, '0…'),
       `${address[1].split('/').at(-1).split(';')[0]}, ${chunked ? 'chunked' : 'length'}`,

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 // Processor time of a member's cached page, beside a free page of the same length.
 //
-//   tests/bench/run members [--small 10000] [--large 100000] [--rounds 5] [--baseline PROGRAM] [--no-build]
+//   tests/bench/run members [--small 10000] [--large 100000] [--rounds 5] [--seconds 3] [--baseline PROGRAM]
+//                           [--no-build]
 //
 // Two all-in-one sites have so many accounts, of which one in fifty is signed in and reads. A page of another tier
 // shows the cost of asking Audience, which is done for each such request. PROGRAM is Broadsheet.AllInOne.dll of another
@@ -11,9 +12,10 @@ import { join } from 'node:path';
 import { install, load, median, options, table, uptime } from './servers.mjs';
 import { KEY, article, ask, launch, pathOf, post, ready } from './platform.mjs';
 import { startSink } from '../mail/sink.mjs';
+import { enforcesGoals } from '../smoke/mode.mjs';
 
-const defaults = { small: 10_000, large: 100_000, rounds: 5, baseline: '' };
-const { small, large, rounds, baseline } = options(import.meta.url, defaults);
+const defaults = { small: 10_000, large: 100_000, rounds: 5, seconds: 3, baseline: '' };
+const { small, large, rounds, seconds, baseline } = options(import.meta.url, defaults);
 const goal = 1.5;
 install('wrk');
 
@@ -86,7 +88,7 @@ for (let round = -2; round < rounds; round++) {
   console.error(`round ${round + 3} of ${rounds + 2}`);
   for (const { site, cases } of sites)
     for (const { path, script, times } of cases) {
-      const { micros, errors } = await load(site, path, { script, seconds: 3 });
+      const { micros, errors } = await load(site, path, { script, seconds });
       if (errors > 0) throw new Error(`${errors} requests for ${path} failed.`);
       if (round >= 0) times.push(micros);
     }
@@ -99,4 +101,5 @@ table([
   ]),
 ]);
 console.log(`Load average: ${uptime()}`);
-process.exit(sites.some(({ cases }) => cases[2] && median(cases[2].times) > goal * median(cases[1].times)) ? 1 : 0);
+const isMissed = sites.some(({ cases }) => cases[2] && median(cases[2].times) > goal * median(cases[1].times));
+process.exit(enforcesGoals && isMissed ? 1 : 0);

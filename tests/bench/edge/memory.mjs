@@ -11,6 +11,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { article, ask, KEY, oneProcess, pathOf, publish } from './platform.mjs';
 import { install, options, owned, pause, table } from './servers.mjs';
+import { enforcesGoals } from '../smoke/mode.mjs';
 
 const { articles } = options(import.meta.url, { articles: 2_000 });
 install('libjpeg-turbo-progs');
@@ -73,4 +74,4 @@ await Promise.all([crawl(() => isUploaded), Promise.all(photos.map(upload)).then
 const peak = measure('three uploads during a second crawl');
 table(rows);
 console.log(`Uploads and renditions took ${Math.round((Date.now() - started) / 1000)} s.`);
-process.exit(peak <= LIMIT_MEGABYTES ? 0 : 1);
+process.exit(enforcesGoals && peak > LIMIT_MEGABYTES ? 1 : 0);

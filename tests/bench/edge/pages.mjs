@@ -16,6 +16,7 @@
 // figures of different machines and hours comparable.
 import { cpu, install, median, options, pause, stop, table, uptime, yardstick } from './servers.mjs';
 import { announcer, article, ask, distributed, oneProcess, pathOf, publish, rest } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { shape, articles, rounds, homes, readers, encoding } = options(import.meta.url, {
   shape: 'all',
@@ -90,7 +91,7 @@ async function measure(name, platform) {
   const rows = [];
   for (const [kind, work] of Object.entries(kinds)) {
     // Warm up. After only four times, the compiler still took a tenth of the gateway's time.
-    for (let at = 0; at < 12; at++) await work();
+    for (let at = 0; at < shortenInSmokeRun(12); at++) await work();
     await rest(platform);
     const costs = [],
       requests = [];

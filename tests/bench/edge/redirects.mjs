@@ -8,6 +8,7 @@
 // twice that without.
 import { median, options, table, until, uptime } from './servers.mjs';
 import { KEY, ask, oneProcess, percentile, rest } from './platform.mjs';
+import { enforcesGoals } from '../smoke/mode.mjs';
 
 const { rules, patterns, rounds } = options(import.meta.url, { rules: 10_000, patterns: 1_000, rounds: 2_000 });
 const goal = 2;
@@ -47,7 +48,7 @@ for (let round = -rounds; round < rounds; round++)
     if (round >= 0) times[which].push(performance.now() - began);
   }
 const ratio = median(times[1]) / median(times[0]);
-if (ratio > goal) process.exitCode = 1;
+if (enforcesGoals && ratio > goal) process.exitCode = 1;
 table([
   ['no redirects, p50 / p95', `${rules} redirects, ${patterns} patterns`, 'ratio of p50'],
   [...times.map(all => `${median(all).toFixed(2)} / ${percentile(all, 0.95).toFixed(2)} ms`), ratio.toFixed(2)],

@@ -27,6 +27,7 @@ import {
   table,
   uptime,
 } from './servers.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { clients, seconds, only } = options(import.meta.url, { clients: 10_000, seconds: 60, only: 'broadsheet,nginx' });
 install('nginx', 'wrk');
@@ -127,7 +128,7 @@ for (const name of only.split(',')) {
     await fetch(`http://127.0.0.1:${server.port}/`, { headers: { 'Accept-Encoding': 'gzip' } }).then(answer =>
       answer.text(),
     );
-  for (let time = 0; time < 3; time++) await load(server, '/', { seconds: 4 });
+  for (let time = 0; time < 3; time++) await load(server, '/', { seconds: shortenInSmokeRun(4) });
   rows.push([`${name}, without them`, ...(await read(server, 5)), 0, 0, resident(server.process), '']);
   const others = await slowClients(server);
   for (let from = 0; from < seconds; from += 10) {

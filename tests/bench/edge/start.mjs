@@ -14,6 +14,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { cpu, folder, median, options, pause, resident, stop, table, until, uptime } from './servers.mjs';
 import { article, launch, publish, published, ready } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const defaults = { articles: 10_000, rounds: 5, data: '', programs: '', release: '' };
 const { articles, rounds, data, programs, release } = options(import.meta.url, defaults);
@@ -68,7 +69,7 @@ const emptySites = sites.filter(site => !existsSync(site.marker));
 for (const site of emptySites) await fill(site);
 if (emptySites.length > 0) {
   console.log(`${articles} articles are stored; waiting for two minutes, so that they are not news any more`);
-  await pause(130_000);
+  await pause(shortenInSmokeRun(130) * 1_000);
 }
 for (const site of emptySites) await settle(site);
 for (let round = 0; round < rounds; round++) for (const site of sites) await measure(site);

@@ -12,6 +12,7 @@
 import { join, resolve } from 'node:path';
 import { cpu, install, load, median, options, table, until, uptime } from './servers.mjs';
 import { announcer, article, ask, backing, KEY, launch, pathOf, publish, ready, rest } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { release, programs, articles, rounds } = options(import.meta.url, {
   release: '',
@@ -22,7 +23,7 @@ const { release, programs, articles, rounds } = options(import.meta.url, {
 if (!release) throw new Error('Give --release; see --help.');
 install('wrk');
 const PAGES = 200;
-const WARM_UP_ROUNDS = 4;
+const WARM_UP_ROUNDS = shortenInSmokeRun(4);
 
 async function open(folder) {
   const { rabbitmq } = await backing('rabbitmq');

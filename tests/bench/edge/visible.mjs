@@ -19,6 +19,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { cpu, folder, install, median, options, pause, stop, table, uptime } from './servers.mjs';
 import { KEY, article, distributed, oneProcess, pathOf, percentile, post, publish, rest } from './platform.mjs';
+import { shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { shape, versions, busy, warm, articles, requests, checks } = options(import.meta.url, {
   shape: 'all',
@@ -104,10 +105,9 @@ async function begin(platform) {
   );
   const id = await post(platform, numbered(++number)),
     path = await pathOf(platform, id);
-  for (let warm = 0, follower = reader(platform, path); warm < 100; warm++) {
-    await next(platform, follower);
-    if (warm === 99) follower.end();
-  }
+  const follower = reader(platform, path);
+  for (let warm = 0; warm < shortenInSmokeRun(100); warm++) await next(platform, follower);
+  follower.end();
   await rest(platform);
   return path;
 }

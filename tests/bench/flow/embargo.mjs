@@ -2,24 +2,24 @@
 // How promptly many stories with the same embargo appear, and what an article costs on its way in.
 //
 //   tests/bench/run embargo [--shape one|distributed|both] [--stories 200] [--rounds 5] [--baseline FOLDER]
-//                           [--no-build]
+//                           [--singles 100] [--no-build]
 //
 // Each round sends the stories under one embargo, and reads from their receipts when the first and the last became
-// visible. It then measures the CPU time of the site's programs for five times as many articles as NDJSON, and for 100
-// single ones. FOLDER has the programs of another build, whose site takes turns with this one. The first round is left
-// out, and the table has medians.
+// visible. It then measures the CPU time of the site's programs for five times as many articles as NDJSON, and for
+// --singles single ones. FOLDER has the programs of another build, whose site takes turns with this one. The first
+// round is left out, and the table has medians.
 import { join } from 'node:path';
 import { cpu, median, options, pause, stop, table, until, uptime } from '../edge/servers.mjs';
 import { KEY, article, ask, launch, pathOf, post, ready, rest } from '../edge/platform.mjs';
 import { builtPrograms, startServices } from '../edge/services.mjs';
 
-const { shape, stories, rounds, baseline } = options(import.meta.url, {
+const { shape, stories, rounds, singles, baseline } = options(import.meta.url, {
   shape: 'both',
   stories: 200,
   rounds: 5,
+  singles: 100,
   baseline: '',
 });
-const SINGLES = 100;
 const headers = { Authorization: `Bearer ${KEY}` };
 
 async function open(mode, build, programs) {
@@ -84,8 +84,8 @@ async function measure(site) {
   const bulk = await measureCost(site, 5 * stories, async () => {
     await readVisibleTime(site, (await sendLines(site, 5 * stories)).at(-1));
   });
-  const single = await measureCost(site, SINGLES, async () => {
-    for (let at = 0; at < SINGLES; at++) await pathOf(site.gateway, await post(site.gateway, article(site.sent++)));
+  const single = await measureCost(site, singles, async () => {
+    for (let at = 0; at < singles; at++) await pathOf(site.gateway, await post(site.gateway, article(site.sent++)));
   });
   return [...delays, bulk, single];
 }

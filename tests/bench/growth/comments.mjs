@@ -13,13 +13,14 @@ import { signIn } from '../newsroom/session.mjs';
 import { api, changeStores, patienceSeconds, postArticle, shutDown, startMongo, startSite } from './archive.mjs';
 import { measure } from './measure.mjs';
 import { createComment, hash, restore } from './rows.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const defaults = { small: 100_000, large: 1_000_000, stores: 'sqlite,mongodb', rounds: 31 };
 const { small, large, stores, rounds } = options(import.meta.url, defaults);
 const program = join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll');
 const settings = { 'Site:Accounts': true };
 const goal = 1.5;
-const warmUpRounds = 30;
+const warmUpRounds = shortenInSmokeRun(30);
 const originals = 1_000;
 // CommentCopier puts the number of each copy in its place.
 const mark = 'ffffff';
@@ -93,7 +94,7 @@ for (const store of stores.split(',')) {
     [store, `CPU ms, ${small}`, `CPU ms, ${large}`, 'ratio'],
     ...medians.map(([few, many], index) => [operations[index].name, few, many, many / few]),
   ]);
-  if (medians.some(([few, many]) => many > goal * few)) process.exitCode = 1;
+  if (enforcesGoals && medians.some(([few, many]) => many > goal * few)) process.exitCode = 1;
 }
 console.log(`Load average: ${uptime()}`);
 process.exit();

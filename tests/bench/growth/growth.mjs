@@ -17,6 +17,7 @@ import { api, articlesPerDay, patienceSeconds, seed, shutDown, startSite } from 
 import { changeLists, reads } from './lists.mjs';
 import { jobs } from './jobs.mjs';
 import { measure } from './measure.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const settings = options(import.meta.url, {
   small: 100_000,
@@ -55,7 +56,7 @@ async function compare(sites, operations, { rounds, warmUp, before }) {
     if (results[index].some(all => all.length === 0)) throw new Error(`${name} always came from the gateway's cache`);
     const [cpu, wall] = ['cpu', 'wall'].map(kind => results[index].map(all => median(all.map(one => one[kind]))));
     const ratio = cpu[1] / cpu[0];
-    if (ratio > goal) process.exitCode = 1;
+    if (enforcesGoals && ratio > goal) process.exitCode = 1;
     return [name, ...cpu, ratio.toFixed(2) + (ratio > goal ? ' missed' : ''), ...wall];
   });
 }
@@ -78,7 +79,8 @@ for (const store of stores) {
     await Promise.all(sites.map(changeLists));
     await pause(1_000);
   };
-  const rows = await compare(sites, reads.filter(isChosen), { rounds: settings.rounds, warmUp: 5, before });
+  const warmUp = shortenInSmokeRun(5);
+  const rows = await compare(sites, reads.filter(isChosen), { rounds: settings.rounds, warmUp, before });
   if (rows.length > 0) table([heading(store), ...rows]);
   for (const job of jobs.filter(isChosen)) {
     const rounds = Math.min(settings.rounds, job.rounds ?? Infinity);

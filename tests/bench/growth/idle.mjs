@@ -11,6 +11,7 @@ import { median, options, pause, resident, table, until, uptime } from '../edge/
 import { article, ask, pathOf, post } from '../edge/platform.mjs';
 import { builtPrograms, startServices } from '../edge/services.mjs';
 import { changeStores } from './archive.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { seconds, embargoes, baseline } = options(import.meta.url, { seconds: 120, embargoes: 7, baseline: '' });
 
@@ -39,7 +40,7 @@ async function measureDelay({ gateway }, at) {
 }
 
 async function measure(site) {
-  await pause(60_000);
+  await pause(shortenInSmokeRun(60) * 1_000);
   const operations = await countOperationsPerMinute(site);
   const memory = site.servers.reduce((sum, server) => sum + resident(server.process), 0);
   const delays = await Promise.all(Array.from({ length: embargoes }, (_, at) => measureDelay(site, at)));
@@ -60,4 +61,4 @@ table([
   ]),
 ]);
 console.log(`Load average: ${uptime()}`);
-process.exit(baseline && results[0].operations > results[1].operations / 3 ? 1 : 0);
+process.exit(enforcesGoals && baseline && results[0].operations > results[1].operations / 3 ? 1 : 0);

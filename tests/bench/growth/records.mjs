@@ -16,11 +16,12 @@ import { api, patienceSeconds, postArticle, startMongo, startSite } from './arch
 import { createPicture } from './jobs.mjs';
 import { measure } from './measure.mjs';
 import { createMember, createReader, getEmail, getName, getTime, hash, restore } from './rows.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const defaults = { small: 1_000, large: 10_000, stores: 'sqlite,mongodb', rounds: 9, baseline: '' };
 const { small, large, stores, rounds, baseline } = options(import.meta.url, defaults);
 const goal = 2;
-const warmUpRounds = 3;
+const warmUpRounds = shortenInSmokeRun(3);
 const settings = {
   'Site:Tiers:0:Id': 'gold',
   'Site:Tiers:0:Name': 'Gold',
@@ -128,7 +129,8 @@ for (const store of stores.split(','))
       [`${store}, ${name}`, `CPU ms, ${small}`, `CPU ms, ${large}`, 'ratio'],
       ...medians.map(([few, many], index) => [operations[index].name, few, many, many / few]),
     ]);
-    if (name !== 'baseline' && medians.some(([few, many]) => many > goal * few)) process.exitCode = 1;
+    const isMissed = medians.some(([few, many]) => many > goal * few);
+    if (enforcesGoals && name !== 'baseline' && isMissed) process.exitCode = 1;
   }
 console.log(`Load average: ${uptime()}`);
 process.exit();

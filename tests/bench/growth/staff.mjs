@@ -15,6 +15,7 @@ import { signIn } from '../newsroom/session.mjs';
 import { api, patienceSeconds, shortArticle, startMongo, startSite } from './archive.mjs';
 import { measure } from './measure.mjs';
 import { createComment, createMember, createReader, getMemberId, hash, restore } from './rows.mjs';
+import { enforcesGoals } from '../smoke/mode.mjs';
 
 const defaults = { small: 1_000, large: 10_000, rounds: 100, baseline: '' };
 const { small, large, rounds, baseline } = options(import.meta.url, defaults);
@@ -75,7 +76,8 @@ for (const count of new Set([small, large]))
       [`${count}, ${name}`, 'CPU ms, SQLite', 'MongoDB', 'ratio'],
       ...medians.map(([sqlite, mongo], index) => [lists[index].name, sqlite, mongo, mongo / sqlite]),
     ]);
-    if (name !== 'baseline' && medians.some(([sqlite, mongo]) => mongo > goal * sqlite)) process.exitCode = 1;
+    const isMissed = medians.some(([sqlite, mongo]) => mongo > goal * sqlite);
+    if (enforcesGoals && name !== 'baseline' && isMissed) process.exitCode = 1;
   }
 console.log(`Load average: ${uptime()}`);
 process.exit();

@@ -16,6 +16,9 @@ internal sealed record BenchArguments(
     string? Dump
 )
 {
+    /// <summary>Whether a missed goal for time fails the benchmark. It does not in a smoke run.</summary>
+    public static bool EnforcesGoals => Environment.GetEnvironmentVariable("BENCH_SMOKE") != "1";
+
     public static BenchArguments Parse(IReadOnlyList<string> args)
     {
         var corpora = Environment.GetEnvironmentVariable("BROADSHEET_CORPORA");

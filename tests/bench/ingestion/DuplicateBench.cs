@@ -97,7 +97,8 @@ internal static class DuplicateBench
                     $"    not wanted {pair}: {likeness:0.0000}, in the table {truth.GetValueOrDefault(pair)}"
                 );
         }
-        return recall >= 98 && precision >= 95 && used < TimeSpan.FromMinutes(1) ? 0 : 1;
+        var isInTime = used < TimeSpan.FromMinutes(1) || !BenchArguments.EnforcesGoals;
+        return recall >= 98 && precision >= 95 && isInTime ? 0 : 1;
     }
 
     private static IEnumerable<(int Id, string Body)> Items(string file)

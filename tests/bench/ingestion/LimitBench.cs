@@ -13,9 +13,15 @@ internal static class LimitBench
     private static readonly TimeSpan MaxComparisonTime = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Prints the slowest inputs and all that miss a goal. Returns 1 if any does.</summary>
-    public static int Run()
+    public static int Run(BenchArguments arguments)
     {
-        HostileInput[] inputs = [.. HostileTexts.All, .. HostileMarkup.All, .. HostileTrees.All];
+        HostileInput[] all = [.. HostileTexts.All, .. HostileMarkup.All, .. HostileTrees.All];
+        var inputs = Array.FindAll(all, input => arguments.Words.All(input.ToString().Contains));
+        if (inputs.Length == 0)
+        {
+            Console.Error.WriteLine("No input has these words in its name. Give other words, or none.");
+            return 2;
+        }
         var rows = new List<(HostileInput Input, TimeSpan Eighth, TimeSpan Full)>();
         foreach (var input in inputs)
         {
@@ -47,7 +53,8 @@ internal static class LimitBench
             $"Finding 40 changes takes {MeasureComparison(500).TotalMilliseconds:0.0} ms in 500 words, and "
                 + $"{comparison.TotalMilliseconds:0.0} ms in 5,000. Goal: {MaxComparisonTime.TotalMilliseconds} ms."
         );
-        return missed == 0 && comparison <= MaxComparisonTime ? 0 : 1;
+        var isMet = missed == 0 && comparison <= MaxComparisonTime;
+        return isMet || !BenchArguments.EnforcesGoals ? 0 : 1;
     }
 
     private static TimeSpan MeasureComparison(int length)

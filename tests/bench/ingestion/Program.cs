@@ -11,12 +11,12 @@ var commands = new Dictionary<string, (string About, Func<BenchArguments, int> R
     ["news"] = ("ordinary news as RSS, ninjs and saved text: lost text, reviews and time", NewsBench.Run),
     ["html"] = ("article pages: text kept and dropped, titles, dates, time and memory", HtmlPageBench.Run),
     ["duplicates"] = ("near-duplicate pairs found: recall, precision, time and memory", DuplicateBench.Run),
-    ["limits"] = ("processor time of hostile input at its size limit; needs no corpora", _ => LimitBench.Run()),
+    ["limits"] = ("processor time of hostile input at its size limit; needs no corpora", LimitBench.Run),
 };
 
 if (args.Length == 0 || args.Contains("--help") || !commands.TryGetValue(args[0], out var command))
 {
-    Console.WriteLine("tests/bench/ingestion/run COMMAND [--corpora FOLDER] [--verbose] [WORD…]\n");
+    Console.WriteLine("tests/bench/ingestion/run COMMAND [--corpora FOLDER] [--verbose] [--no-build] [WORD…]\n");
     foreach (var (name, (about, _)) in commands)
         Console.WriteLine($"  {name, -12}{about}");
     Console.WriteLine(
@@ -31,7 +31,8 @@ if (args.Length == 0 || args.Contains("--help") || !commands.TryGetValue(args[0]
     Console.WriteLine(
         "\n  --corpora    folder with the corpora (default: $BROADSHEET_CORPORA)\n  --verbose    the "
             + "differences, one per line\n  --worst N    the N worst files with reasons (html)\n  --dump       folder "
-            + "for extracted text (html)\n  WORD         only files whose path contains it"
+            + "for extracted text (html)\n  WORD         only files whose path contains it, or inputs whose name "
+            + "does (limits)"
     );
     return args.Contains("--help") ? 0 : 2;
 }

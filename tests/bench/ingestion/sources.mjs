@@ -4,6 +4,7 @@
 import { createServer } from 'node:http';
 import { listenOnLoopback } from './loopback.mjs';
 import { key, machine, site, sleep, table } from './site.mjs';
+import { enforcesGoals } from '../smoke/mode.mjs';
 
 const option = (name, otherwise) => {
   const at = process.argv.indexOf('--' + name);
@@ -171,7 +172,7 @@ try {
     ['connections at most', `${mostOpen} in all, ${mostPerHost} to one host`],
     ['memory', `${before} MiB before, ${memory.now} MiB at the end, ${memory.most} MiB at most`],
   ]);
-  process.exitCode = late.length === 0 && events === 3 * healthy.length ? 0 : 1;
+  process.exitCode = (late.length === 0 || !enforcesGoals) && events === 3 * healthy.length ? 0 : 1;
 } finally {
   await it.kill();
   server.closeAllConnections();

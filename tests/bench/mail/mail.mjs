@@ -17,10 +17,11 @@ import { measure as measureCpu } from '../growth/measure.mjs';
 import { post, signIn } from '../newsroom/session.mjs';
 import { importReaders } from './readers.mjs';
 import { startSink } from './sink.mjs';
+import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const { small, large, baseline } = options(import.meta.url, { small: 10_000, large: 100_000, baseline: '' });
 const connections = 4,
-  quietSeconds = 20,
+  quietSeconds = shortenInSmokeRun(20),
   patienceSeconds = 1800;
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const dkimKey = privateKey.export({ type: 'pkcs8', format: 'der' }).toString('base64');
@@ -98,7 +99,7 @@ async function measure(count, other) {
   const beside = await measureReader(site.site, () => once(loop, 'exit'));
   if (got.count !== count) throw new Error(`The loop sent ${got.count} of ${count} mails.`);
   site.process.kill();
-  if (rate < getRate() / 2) process.exitCode = 1;
+  if (enforcesGoals && rate < getRate() / 2) process.exitCode = 1;
   return [count, rate, getRate(), rate / getRate(), memory, quiet, busy, beside];
 }
 

@@ -9,6 +9,7 @@
 // the small one.
 import { median, options, table, until, uptime } from '../edge/servers.mjs';
 import { KEY, article, ask, oneProcess, percentile, rest } from '../edge/platform.mjs';
+import { enforcesGoals } from '../smoke/mode.mjs';
 
 const { small, large, rounds } = options(import.meta.url, { small: 10_000, large: 100_000, rounds: 300 });
 const pageSize = 50,
@@ -68,7 +69,7 @@ for (const path of ['/newsroom', '/newsroom?view=published', '/newsroom?view=sch
       if (round >= 0) times[which].push(took);
     }
   const ratio = median(times[1]) / median(times[0]);
-  if (ratio > goal) process.exitCode = 1;
+  if (enforcesGoals && ratio > goal) process.exitCode = 1;
   const [inSmall, inLarge] = times.map(all => `${median(all).toFixed(1)} / ${percentile(all, 0.95).toFixed(1)} ms`);
   rows.push([path, inSmall, inLarge, ratio.toFixed(2)]);
 }

@@ -3,9 +3,10 @@
 // ten times as large; the latency of readers' pages with and without a conversion; and the time for a short clip with
 // and without work on the archive. All-in-one.
 //
-//   tests/bench/run video [--seconds 120] [--rounds 1] [--no-build]
+//   tests/bench/run video [--seconds 120] [--rounds 1] [--pages 200] [--no-build]
 //
 //   --seconds   length of the 1080p clip, which is MPEG-2 at 15 Mbit/s with PCM sound, as a studio exports it
+//   --pages     pages that are read with a conversion, and as many without
 //
 // The large file has the clip's length ten times, in a codec that is only copied, so that the run stays short.
 import { spawn } from 'node:child_process';
@@ -17,7 +18,7 @@ import { json } from 'node:stream/consumers';
 import { article, ask, KEY, oneProcess, pathOf, percentile, publish, rest } from '../edge/platform.mjs';
 import { folder, install, median, options, owned, pause, table, until, uptime } from '../edge/servers.mjs';
 
-const { seconds, rounds } = options(import.meta.url, { seconds: 120, rounds: 1 });
+const { seconds, rounds, pages } = options(import.meta.url, { seconds: 120, rounds: 1, pages: 200 });
 install('ffmpeg');
 const cwd = folder('video');
 const headers = { Authorization: 'Bearer ' + KEY };
@@ -131,16 +132,16 @@ await ffmpeg('-stream_loop 9 -i usual.mov -c copy large.mov'.split(' '));
 
 const site = await oneProcess();
 const paths = [];
-const articles = Array.from({ length: 600 }, (_, at) => article(at));
+const articles = Array.from({ length: 3 * pages }, (_, at) => article(at));
 for (const id of await publish(site, articles)) paths.push(await pathOf(site, id));
-await readPages(site, paths.slice(0, 200));
+await readPages(site, paths.slice(0, pages));
 await rest(site);
 
 console.error('Reading pages');
-const idle = await readPages(site, paths.slice(200, 400));
+const idle = await readPages(site, paths.slice(pages, 2 * pages));
 const running = await upload(site, 'source');
 await until('ffmpeg', () => findCommand(site), 60, 250);
-const busy = await readPages(site, paths.slice(400));
+const busy = await readPages(site, paths.slice(2 * pages));
 if (!findCommand(site)) throw new Error('The conversion ended before the last page. Give more --seconds.');
 await remove(site, running);
 await until('the end of ffmpeg', () => !findCommand(site));

@@ -20,6 +20,8 @@ const flags = [
   '--disable-component-update',
   '--disable-sync',
 ];
+// The site that the benchmark has started needs no other host.
+if (key) flags.push('--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1');
 
 const text = async address => (await fetch(site + address)).text();
 const inChromium = async () => need('puppeteer-core').launch({ executablePath: chromium, args: flags, headless: true });

@@ -2,7 +2,7 @@
 // The data folder over 90 simulated days of a polled wire with 30 days' retention, beside the same wire without one;
 // the cost of an unread picture beside its download; and the wait of a picture's first reader. All-in-one.
 //
-//   tests/bench/run wire --photos FOLDER [--items 1] [--no-build]
+//   tests/bench/run wire --photos FOLDER [--items 1] [--days 90] [--no-build]
 //
 //   --photos   a folder of JPEG photographs, used in turn; each item gets a file of its own
 //   --items    items a day. A third run has ten times as many
@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import { install, median, options } from '../edge/servers.mjs';
 import { machine, root, site, sleep, table } from '../ingestion/site.mjs';
 
-const { photos, items } = options(import.meta.url, { photos: '', items: 1 });
+const { photos, items, days } = options(import.meta.url, { photos: '', items: 1, days: 90 });
 if (!photos) throw new Error('Give a folder of photographs with --photos.');
 install('sqlite3');
 const files = readdirSync(photos)
@@ -119,7 +119,7 @@ async function measurePictures(it) {
 
 async function measureGrowth(it, perDay, retentionDays) {
   console.log(`Items a day: ${perDay}, kept for ${retentionDays ? `${retentionDays} days` : 'ever'}`);
-  for (let day = STEP_DAYS; day <= 90; day += STEP_DAYS) {
+  for (let day = STEP_DAYS; day <= days; day += STEP_DAYS) {
     await deliver(it, (day - STEP_DAYS) * perDay, STEP_DAYS * perDay);
     it.process.kill('SIGWINCH');
     await sleep(200);
