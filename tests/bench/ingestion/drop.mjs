@@ -136,9 +136,11 @@ try {
     }
   };
   let child = command();
+  // With few files, the command may end before it is killed.
+  const ended = new Promise(done => child.once('exit', done));
   while (lines() < files / 2) await sleep(20);
   child.kill('SIGKILL');
-  await new Promise(done => child.once('exit', done));
+  await ended;
   const killedAt = lines();
   child = command();
   const code = await new Promise(done => child.once('exit', done));
