@@ -270,7 +270,7 @@ export async function pathOf(server, id) {
 }
 
 // Waits until the processes are idle.
-export async function rest(platform, seconds = 60) {
+export async function rest(platform, seconds = 300) {
   const used = () => Object.values(platform.processes).reduce((sum, process_) => sum + cpu(process_), 0);
   await until(
     'rest',

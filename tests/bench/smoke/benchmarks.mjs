@@ -76,7 +76,7 @@ export const benchmarks = {
     commands: [run('search --articles 100 --queries 10 --collections cacm --folder "$WORK/index"')],
     needs: ['corpora'],
   },
-  // The scores of these five have goals that only hold for a whole corpus.
+  // These five read whole corpora, because their scores mean nothing for a part.
   'ingestion/feeds': { commands: [ingestion('feeds')], needs: ['corpora'] },
   'ingestion/wires': { commands: [ingestion('wires')], needs: ['corpora'] },
   'ingestion/news': { commands: [ingestion('news')], needs: ['corpora'] },

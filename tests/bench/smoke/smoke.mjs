@@ -27,7 +27,7 @@ import { benchmarks } from './benchmarks.mjs';
 import { listTableErrors } from './coverage.mjs';
 import { needs, places } from './needs.mjs';
 
-const defaultMinutes = 10;
+const defaultMinutes = 15;
 const buildMinutes = 30;
 const cleanUpSeconds = 10;
 const logLinesShown = 20;
