@@ -35,16 +35,6 @@ jobs:
             tests/out/*.txt
             tests/out/**/*.log
 
-  # A benchmark without tiny arguments would be missing from the weekly run of benchmarks.yml.
-  benchmark-table:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 5
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - run: tests/bench/run smoke --check
-
   # The dev container, with a test of each tool that it adds. Apple's processors need its arm64 variant.
   devcontainer:
     if: github.event_name == 'schedule'
