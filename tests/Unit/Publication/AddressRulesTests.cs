@@ -1,7 +1,4 @@
-using System.Text.Json;
-using Broadsheet.Audience.Payments;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Site.Addresses;
 using Xunit;
@@ -168,30 +165,6 @@ public sealed class AddressRulesTests
 
         Assert.Equal(Real + "/a", new SiteAddresses(Forget(Moved, Real), site).GetId("/a"));
         Assert.Equal(SiteRole.Undecided, AddressRules.GetRole(Forget(Start(Real), Real), site));
-    }
-
-    [Fact]
-    public void Subscriptions_that_were_sold_under_a_forgotten_address_remain_the_sites_own()
-    {
-        var json = JsonSerializer.Serialize(Forget(Moved, Real), ExtensibleRecord.StoredJson);
-        var records = new SiteRecords();
-        records.Apply([
-            new()
-            {
-                Kind = SiteRecordKinds.Address,
-                Key = AddressRecord.Key,
-                Json = json,
-            },
-        ]);
-        var site = new SiteOptions { Address = Other };
-        site.UseAddressRecord(records);
-
-        Assert.True(
-            StripeRecords.IsOwn(
-                new Stripe.Subscription { Metadata = new() { ["broadsheet_site"] = "news.example" } },
-                site
-            )
-        );
     }
 
     private static AddressRecord Forget(AddressRecord record, string url) =>

@@ -142,7 +142,10 @@ public sealed class SearchServiceTests : IAsyncLifetime
         storage.Articles = [TestIndex.Article("a"), TestIndex.Article("b", version: 1), TestIndex.Article("c")];
         (_, log) = await StartAsync();
         await search!.WaitUntilReadyAsync();
-        Assert.Equal("?since=" + Uri.EscapeDataString("2026-05-03T11:58:00.0000000+00:00") + "&asEvents=true", storage.Queries[1]);
+        Assert.Equal(
+            "?since=" + Uri.EscapeDataString("2026-05-03T11:58:00.0000000+00:00") + "&asEvents=true",
+            storage.Queries[1]
+        );
         Assert.Contains("\"total\":2", await SearchAsync("q="));
         Assert.Equal(["c"], log.GetPublished<ArticleIndexed>().Select(receipt => receipt.ArticleId));
     }
