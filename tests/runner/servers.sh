@@ -61,7 +61,8 @@ set_up() {
   fi
   if wants endtoend; then provide BROADSHEET_TEST_FFMPEG ffmpeg; fi
   if has_long_test BlueskyServerTests; then provide BROADSHEET_TEST_BLUESKY bluesky; fi
-  if has_long_test RollingUpgradeTests || has_long_test that_the_last_release_has_filled; then
+  if has_long_test RollingUpgradeTests || has_long_test MirrorRollingTests ||
+    has_long_test that_the_last_release_has_filled; then
     provide BROADSHEET_TEST_RELEASE release
   fi
   if has_long_test SoldSubscriptionTests; then provide BROADSHEET_TEST_RELEASE_04 release 8410a463; fi
