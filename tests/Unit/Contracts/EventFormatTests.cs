@@ -420,8 +420,8 @@ public sealed class EventFormatTests
         var differences = ListDifferences(JsonNode.Parse(approved), JsonNode.Parse(written), "$").ToList();
         Assert.True(
             differences is [],
-            $"{string.Join('\n', differences)}\nFor a new field, give it a value in this class, copy the file of Approved to "
-                + $"Earlier/{message.GetType().Name}.NUMBER.json, and then add the field in Approved."
+            $"{string.Join('\n', differences)}\nFor a new field, give it a value in this class, copy the file of "
+                + $"Approved to Earlier/{message.GetType().Name}.NUMBER.json, and then add the field in Approved."
         );
         var read = JsonSerializer.Deserialize(approved, message.GetType(), BusJsonOptions);
         Assert.Equal(written, JsonSerializer.Serialize(read, message.GetType(), BusJsonOptions));

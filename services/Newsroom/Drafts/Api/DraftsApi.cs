@@ -166,7 +166,8 @@ internal static class DraftsApi
             .WithSummary("Create a share link for the preview, in place of the earlier one")
             .WithDescription(
                 "Anybody who has `shareUrl` can read the preview without signing in. The link lasts "
-                    + $"{NewShare.DefaultHours} hours by default, and ends when the text comes out. A repetition with the "
+                    + $"{NewShare.DefaultHours} hours by default, and ends when the text comes out. "
+                    + "A repetition with the "
                     + "same `Idempotency-Key` gets 409 instead of the link."
             )
             .ProducesDraft()

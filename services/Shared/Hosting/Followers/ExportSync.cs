@@ -219,7 +219,9 @@ public abstract partial class ExportSync : ArticleFollower
         else
             Log.Resumed(Logger, progress.Articles);
         await BeginFullReadAsync(isResumed: progress.Cursor is not null, stopping);
-        var (count, saved, savedAt) = (progress.Articles, progress, Context.Time.GetTimestamp());
+        var count = progress.Articles;
+        var saved = progress;
+        var savedAt = Context.Time.GetTimestamp();
         try
         {
             await foreach (var (lines, cursor) in export.ReadBatchesAsync(stopping))
