@@ -83,6 +83,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.AddDrafts();
         builder.AddDesk();
         builder.AddSettingsPages();
+        builder.Services.AddScoped<SetupChecklist>();
         builder.AddHistory();
         builder.Services.AddScoped<RedirectPages>().AddScoped<StaticPageForms>().AddScoped<SponsorForms>();
         builder.Services.AddScoped<LegalForms>();

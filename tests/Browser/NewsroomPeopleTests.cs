@@ -145,12 +145,12 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         await page.GetByRole(AriaRole.Link, new() { Name = Markup }).ClickAndWaitAsync();
         await page.CheckAsync("[value=Editor]");
         await ClickAsync(page, "Save");
-        await Expect(page.Locator(".people-heading")).ToContainTextAsync(new Regex(@"sport\s*news/local\s*Editor"));
+        await Expect(page.Locator("main .heading")).ToContainTextAsync(new Regex(@"sport\s*news/local\s*Editor"));
         await tab.CheckAsync("person");
         await ClickAsync(page, "End Unknown browser");
         await Expect(page.GetByText("Not signed in anywhere.")).ToBeVisibleAsync();
         await ClickAsync(page, "Disable account");
-        await Expect(page.Locator(".people-heading")).ToContainTextAsync("Disabled");
+        await Expect(page.Locator("main .heading")).ToContainTextAsync("Disabled");
         await page.GotoAsync("/newsroom/audit");
         await tab.CheckAsync("audit");
         await page.SelectOptionAsync("[name=action]", "person.disabled");
@@ -174,13 +174,14 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         );
         await using var tab = await JoinAsync("administrator", "Cleo First");
         using var editor = await NewsroomClient.CreateAsync(fixture.Browser.Site);
-        Assert.DoesNotContain("people-checklist", await editor.GetPageAsync("/newsroom"));
-        var (page, done) = (tab.Page, tab.Page.Locator(".people-checklist .done"));
+        Assert.DoesNotContain("setup-summary", await editor.GetPageAsync("/newsroom"));
+        var page = tab.Page;
+        var done = page.Locator(":is(#launch, #optional) .done .setup-step");
         await page.ReloadAsync();
-        await Expect(done).ToHaveTextAsync(["Invite a colleague"]);
         await tab.CheckAsync("checklist");
-        await page.GetByText("Add a source").ClickAndWaitAsync();
-        await Expect(page.Locator("#name a[href='/newsroom/settings']")).ToBeVisibleAsync();
+        await page.GetByText("Open the checklist").ClickAndWaitAsync();
+        await Expect(done).ToHaveTextAsync(["Invite a colleague"]);
+        await page.GetByText("Add a source").ClickAsync();
         await page.FillAsync("[name=address]", $"http://127.0.0.1:{feed.Port}/feed.xml");
         await ClickAsync(page, "Add source");
         await Expect(page.GetByText("The source was added.")).ToBeVisibleAsync();
@@ -194,10 +195,15 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         };
         var draft = await editor.PostJsonAsync("/newsroom/api/drafts", new { article });
         await editor.PostJsonAsync($"/newsroom/api/drafts/{draft["id"]}/publish", new { });
+        await page.GotoAsync("/newsroom/setup");
+        await Expect(done).ToHaveTextAsync(["Publish your first story", "Invite a colleague", "Add a source"]);
+        await page.SetViewportSizeAsync(390, 844);
         await page.GotoAsync("/newsroom");
-        await Expect(done).ToHaveTextAsync(["Publish your first story", "Add a source", "Invite a colleague"]);
+        var firstArticle = (await page.Locator(".desk-row").First.BoundingBoxAsync())!;
+        Assert.InRange(firstArticle.Y, 0, 300);
+        Assert.True((await page.Locator(".setup-summary").BoundingBoxAsync())!.Y > firstArticle.Y);
         await ClickAsync(page, "Dismiss");
-        await Expect(page.Locator(".people-checklist")).ToHaveCountAsync(0);
+        await Expect(page.Locator(".setup-summary")).ToHaveCountAsync(0);
     }
 
     [Fact]

@@ -48,7 +48,7 @@ internal static class BackupPages
         return SafeHtml.Format(
             $"""
             {page.Heading(page["backups.title"], last)}
-            <section><h2>{page["backups.schedule"]}</h2>{Schedule(page, status, options)}</section>
+            <section class="card"><h2>{page["backups.schedule"]}</h2>{Schedule(page, status, options)}</section>
             {page.Form("backups/download", "card", download)}
             """
         );

@@ -75,8 +75,10 @@ internal static class FailedPages
             )}
             {page.Facts(message.Consumer, message.Event, message.ArticleId)}
             <div class="row">{Actions(page, message.Id, message.Event)}</div>
-            <section><h2>{page["failed.exception"]}</h2><pre dir="ltr">{message.Content?.Details}</pre></section>
-            <section><h2>{page["failed.event"]}</h2><pre dir="ltr">{message.Content?.Body}</pre></section>
+            <section class="card"><h2>{page["failed.exception"]}</h2>
+            <pre dir="ltr">{message.Content?.Details}</pre></section>
+            <section class="card"><h2>{page["failed.event"]}</h2>
+            <pre dir="ltr">{message.Content?.Body}</pre></section>
             """
         );
 

@@ -51,7 +51,7 @@ internal static class ExportPages
             $"""
             {page.Heading(page["export.title"], page["export.about"])}
             {page.Form("export/download", "card", form)}
-            <section><h2>{page["export.latest"]}</h2>{RenderStatus(page, status)}
+            <section class="card"><h2>{page["export.latest"]}</h2>{RenderStatus(page, status)}
             <p>{page.Link("export", page["export.refresh"])}</p></section>
             """
         );

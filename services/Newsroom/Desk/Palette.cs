@@ -3,13 +3,21 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Settings;
 using Broadsheet.Newsroom.StaticPages;
 using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Desk;
 
 /// <summary>Finds the actions, pages, settings, drafts and articles that <c>Ctrl+K</c> offers.</summary>
-internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor, HttpContext context, UiText text)
+internal sealed class Palette(
+    DeskLists lists,
+    SettingsSearch settings,
+    IngestionClient api,
+    Actor actor,
+    HttpContext context,
+    UiText text
+)
 {
     private const int RowsPerView = 5;
     private const int NewestArticles = 200;
@@ -39,7 +47,8 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
         if (words.Length > 1)
         {
             entries.AddRange(await FindStaticPagesAsync(words));
-            entries.AddRange(FindSettings(words));
+            var matches = settings.Find(words, NewsroomMap.ListFor(context));
+            entries.AddRange(matches.ExceptBy([.. entries.Select(entry => entry.Url)], entry => entry.Url));
         }
         var groups = words.Length > 1 ? await lists.ListAsync(query, cancellation) : [];
         entries.AddRange(
@@ -88,26 +97,6 @@ internal sealed class Palette(DeskLists lists, IngestionClient api, Actor actor,
 
     private PaletteEntry CreateEntry(NavigationLink link) =>
         new(text[link.Title], text[link.IsInSettings ? "nav.settings" : "palette.page"], link.Url);
-
-    private IEnumerable<PaletteEntry> FindSettings(string words)
-    {
-        foreach (var link in NewsroomMap.ListFor(context))
-        {
-            var title = text[link.Title];
-            // The manual and the API call a setting by its name.
-            var fields = link.Fields.Where(field => field == words || Matches("settings.field." + field)).ToList();
-            var labels = link.Labels.Where(Matches).ToList();
-            foreach (var field in fields)
-                yield return new(text["settings.field." + field], title, $"{link.Url}#field-{field}");
-            foreach (var label in labels)
-                yield return new(text[label], title, link.Url);
-            var isListed = fields.Count + labels.Count > 0 || Matches(link.Title);
-            if (!isListed && link.IsInSettings && Matches(link.About))
-                yield return CreateEntry(link);
-        }
-
-        bool Matches(string key) => text[key].Contains(words, StringComparison.OrdinalIgnoreCase);
-    }
 
     private async Task<IEnumerable<PaletteEntry>> FindStaticPagesAsync(string words)
     {

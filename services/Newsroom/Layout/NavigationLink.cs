@@ -1,9 +1,10 @@
+using Broadsheet.Localization;
 using Broadsheet.Newsroom.Access;
 
 namespace Broadsheet.Newsroom.Layout;
 
 /// <summary>
-/// Declares a page. The sidebar, the desk's tabs, the index of Settings and the palette follow from it. A feature
+/// Declares a page. The sidebar, the desk's tabs, the frame of Settings and the searches follow from it. A feature
 /// registers its links as singletons, or lists them in <see cref="NewsroomMap"/>.
 /// </summary>
 /// <param name="Place">The place that lists it.</param>
@@ -20,14 +21,17 @@ internal sealed record NavigationLink(
     /// <summary>The key of its title.</summary>
     public string Title { get; init; } = "nav." + Name;
 
-    /// <summary>The key of the line that describes a page of Settings. The palette searches it too.</summary>
+    /// <summary>The key of the line that describes a page of Settings. Searches read it too.</summary>
     public string About => "nav.about." + Name;
 
-    /// <summary>The site's settings that it edits. The palette jumps to the id <c>field-NAME</c>.</summary>
+    /// <summary>The site's settings that it edits. A search jumps to the id <c>field-NAME</c>.</summary>
     public IReadOnlyList<string> Fields { get; init; } = [];
 
     /// <summary>The keys of the labels of its other settings.</summary>
     public IReadOnlyList<string> Labels { get; init; } = [];
+
+    /// <summary>The texts that have those keys.</summary>
+    public TextSet LabelSet { get; init; } = TextSet.Newsroom;
 
     /// <summary>The path of its icon in the sidebar, unless <see cref="Icon"/> knows its name.</summary>
     public string? IconPath { get; init; }

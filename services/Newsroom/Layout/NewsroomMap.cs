@@ -11,6 +11,8 @@ namespace Broadsheet.Newsroom.Layout;
 /// <summary>All declared pages of the newsroom.</summary>
 internal static class NewsroomMap
 {
+    public const string SettingsUrl = "/newsroom/settings/all";
+
     /// <summary>The longest that a page waits for a count in its sidebar.</summary>
     public static readonly TimeSpan CountTimeout = TimeSpan.FromSeconds(1);
 
@@ -35,7 +37,7 @@ internal static class NewsroomMap
         {
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Settings, "settings", "/newsroom/settings/all", Permissions.Publish),
+        new(NavigationPlace.Settings, "settings", SettingsUrl, Permissions.Publish),
         new(NavigationPlace.Foot, "site", "/"),
         new(NavigationPlace.Foot, "account", "/newsroom/account")
         {
@@ -88,62 +90,15 @@ internal static class NewsroomMap
         {
             Title = "samples.title",
         },
-        new(NavigationPlace.Publication, "legal", "/newsroom/legal", Permissions.Administer),
-        new(NavigationPlace.Publication, "setup", "/newsroom/setup", Permissions.Administer) { Title = "setup.title" },
-        new(NavigationPlace.Content, "sections", "/newsroom/sections", Permissions.Publish),
-        new(NavigationPlace.Content, "topics", "/newsroom/topics", Permissions.Publish),
-        new(NavigationPlace.Content, "authors", "/newsroom/authors", Permissions.Publish),
-        new(NavigationPlace.Content, "translations", "/newsroom/settings/translations", Permissions.Administer),
-        new(NavigationPlace.Content, "text", "/newsroom/settings/text", Permissions.Administer)
-        {
-            Title = "settings.field.interfaceText",
-            Fields = ["interfaceText"],
-        },
-        new(NavigationPlace.Content, "sponsors", "/newsroom/sponsors", Permissions.Administer),
-        new(NavigationPlace.Content, "redirects", "/newsroom/redirects", Permissions.Administer),
-        new(NavigationPlace.Audience, "newsletterOptions", "/newsroom/newsletters/options", Permissions.Administer)
-        {
-            Fields = ["newsletters", "notifications"],
-            IsOffered = ReachesReaders,
-        },
-        new(NavigationPlace.Audience, "memberOptions", "/newsroom/members/options", Permissions.Administer)
-        {
-            Fields = ["tiers", "accounts", "promotionCodes", "tax", "donationCurrency"],
-            IsOffered = ReachesReaders,
-        },
-        new(NavigationPlace.Audience, "mail", "/newsroom/mail", Permissions.Administer),
-        new(NavigationPlace.Audience, "payments", "/newsroom/payments", Permissions.Administer)
-        {
-            IsOffered = ReachesReaders,
-        },
-        new(NavigationPlace.Staff, "people", "/newsroom/people", Permissions.Administer) { Labels = ["people.invite"] },
-        new(NavigationPlace.Staff, "signIn", "/newsroom/settings/two-step", Permissions.Administer)
-        {
-            Labels = ["twoStep.require"],
-        },
-        new(NavigationPlace.Staff, "audit", "/newsroom/audit", Permissions.Administer),
-        new(NavigationPlace.Connections, "sources", "/newsroom/sources", Permissions.Administer),
-        new(NavigationPlace.Connections, "keys", "/newsroom/keys", Permissions.Administer),
-        new(NavigationPlace.Connections, "social", "/newsroom/social", Permissions.Administer),
-        new(NavigationPlace.Connections, "webhooks", "/newsroom/webhooks", Permissions.Administer),
-        new(NavigationPlace.Connections, "mirrors", "/newsroom/mirrors", Permissions.Administer),
-        new(NavigationPlace.Connections, "address", "/newsroom/address", Permissions.Administer),
-        new(NavigationPlace.Data, "imports", "/newsroom/imports", Permissions.Administer),
-        new(NavigationPlace.Data, "export", "/newsroom/export", Permissions.Administer),
-        new(NavigationPlace.Data, "backups", "/newsroom/backups", Permissions.Administer),
-        new(NavigationPlace.Data, "history", "/newsroom/settings/history", Permissions.Administer)
-        {
-            Title = "settings.history",
-        },
-        new(NavigationPlace.Data, "failed", "/newsroom/failed", Permissions.Administer),
     ];
+
+    public static IEnumerable<NavigationLink> ListAll(HttpContext context) =>
+        context.RequestServices.GetServices<NavigationLink>().Concat(BuiltIn);
 
     /// <summary>The pages that a request's actor may open, in the order of their places.</summary>
     public static List<NavigationLink> ListFor(HttpContext context) =>
         [
-            .. context
-                .RequestServices.GetServices<NavigationLink>()
-                .Concat(BuiltIn)
+            .. ListAll(context)
                 .Where(link => GetActor(context).May(link.Needs) && link.IsOffered(context))
                 .OrderBy(link => link.Place),
         ];
@@ -154,12 +109,7 @@ internal static class NewsroomMap
         var page = links
             .Where(link => link.Place != NavigationPlace.Subpage && link.IsCurrent(request))
             .MaxBy(link => link.Url.Length);
-        return page switch
-        {
-            { IsInSettings: true } => links.Find(link => link.Place == NavigationPlace.Settings),
-            { Place: NavigationPlace.DeskView } => links.Find(link => link.IsOnDesk),
-            _ => page,
-        };
+        return page?.Place == NavigationPlace.DeskView ? links.Find(link => link.IsOnDesk) : page;
     }
 
     private static Actor GetActor(HttpContext context) => context.Features.Get<Actor>()!;
@@ -170,7 +120,7 @@ internal static class NewsroomMap
     private static bool HasEditions(HttpContext context) =>
         context.RequestServices.GetRequiredService<IOptions<SiteOptions>>().Value.Editions.Count > 0;
 
-    private static bool ReachesReaders(HttpContext context) =>
+    public static bool ReachesReaders(HttpContext context) =>
         context.RequestServices.GetRequiredService<IConfiguration>().HasAudience()
         && GetActor(context).Sections is null;
 

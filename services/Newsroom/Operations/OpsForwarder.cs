@@ -32,14 +32,18 @@ internal sealed class OpsForwarder(IngestionClient api, AuditLog audit, Actor ac
         RetryResult.KeepForm(context.Request);
         context.Request.Path.StartsWithSegments("/newsroom", out var page);
         return await api.TryForwardOpsAsync(context, page, text.Language, response =>
-            TranslateAsync(response, context.RequestAborted)
+            TranslateAsync(response, page.Value!.Split('/', '.')[1].ToLowerInvariant(), context.RequestAborted)
         )
             ? Results.Empty
             : PageResults.Error(new(text["error.down"], StatusCodes.Status503ServiceUnavailable));
     }
 
     // Null for a download, which is streamed as it is.
-    private async Task<IResult?> TranslateAsync(HttpResponseMessage response, CancellationToken cancellation)
+    private async Task<IResult?> TranslateAsync(
+        HttpResponseMessage response,
+        string area,
+        CancellationToken cancellation
+    )
     {
         if (ReadHeader(response, OpsHeaders.Act) is { } act)
             await audit.RecordAsync(actor, act, ReadHeader(response, OpsHeaders.Subject));
@@ -48,7 +52,12 @@ internal sealed class OpsForwarder(IngestionClient api, AuditLog audit, Actor ac
             return Results.Redirect(location.OriginalString);
         if (ReadHeader(response, OpsHeaders.Title) is { } title)
             return PageResults.Render<ForwardedPage>(
-                new { Title = title, Markup = await content.ReadAsStringAsync(cancellation) },
+                new
+                {
+                    area,
+                    Title = title,
+                    Markup = await content.ReadAsStringAsync(cancellation),
+                },
                 (int)response.StatusCode
             );
         if (response.IsSuccessStatusCode && content.Headers.ContentDisposition?.FileName is not null)

@@ -1,5 +1,3 @@
-using Broadsheet.Newsroom.Layout;
-
 namespace Broadsheet.Newsroom.Settings;
 
 /// <summary>One page of the settings. Its form changes only its own fields.</summary>
@@ -19,14 +17,9 @@ public sealed record SettingsGroup(string Name, params IReadOnlyList<string> Fie
         Fonts,
         new("navigation", "menu", "footer", "rights", "links", "profiles"),
         new("languages", "language", "timeZone", "editions", "translateDefaultSection"),
-        new("live", "channels") { Place = NavigationPlace.Connections },
-        new("services", "verification", "files", "adsTxt", "embedHosts", "analytics", "analyticsHosts", "aiTraining")
-        {
-            Place = NavigationPlace.Connections,
-        },
+        new("live", "channels"),
+        new("services", "verification", "files", "adsTxt", "embedHosts", "analytics", "analyticsHosts", "aiTraining"),
     ];
-
-    internal NavigationPlace Place { get; private init; } = NavigationPlace.Publication;
 
     /// <summary>Its URL below that of the settings.</summary>
     public string Path => this == Identity ? "" : "/" + Name;

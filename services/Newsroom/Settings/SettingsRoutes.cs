@@ -25,15 +25,7 @@ internal static class SettingsRoutes
 
     public static void AddSettingsPages(this WebApplicationBuilder builder)
     {
-        builder.Services.AddScoped<ContentLanguageForms>().AddScoped<LanguageFileForms>();
-        foreach (var group in SettingsGroup.All)
-            builder.Services.AddSingleton(
-                new NavigationLink(group.Place, "settings." + group.Name, group.Url, Permissions.Administer)
-                {
-                    Title = "settings.group." + group.Name,
-                    Fields = group.Fields,
-                }
-            );
+        builder.Services.AddScoped<ContentLanguageForms>().AddScoped<LanguageFileForms>().AddScoped<SettingsSearch>();
     }
 
     public static void MapSettings(this RouteGroupBuilder pages)
@@ -45,7 +37,12 @@ internal static class SettingsRoutes
             settings.MapGet(group.Path, (string? done, string? theme, IngestionClient api) =>
                 ShowAsync(api, group, Choose(theme), done: done)
             );
-        settings.MapGet("/all", () => PageResults.Render<SettingsIndexPage>()).Require(Permissions.Publish);
+        settings
+            .MapGet("/all", (string? q) => PageResults.Render<SettingsIndexPage>(new { Words = q?.Trim() }))
+            .Require(Permissions.Publish);
+        pages
+            .MapGet("/api/settings/search", (string? q) => PageResults.Render<SettingsResults>(new { Words = q ?? "" }))
+            .Require(Permissions.Publish);
         ContentLanguageForms.Map(settings);
         settings.MapThemeForms();
         settings.MapPost("", SaveAsync);

@@ -1,8 +1,7 @@
 // The script of every page with the navigation.
-import { find } from './page/dom';
 import { openPalette } from './palette';
 
-find('#open-palette').addEventListener('click', openPalette);
+document.querySelector('#open-palette')?.addEventListener('click', openPalette);
 
 document.addEventListener('keydown', event => {
   // On a Persian keyboard the key has another letter. A text editor may have used the shortcut for a link.

@@ -5,7 +5,6 @@ import { setUpPreview } from "./settings/preview";
 
 const form = find<HTMLFormElement>("#settings");
 const refreshPreview = setUpPreview(form);
-let isSaving = false;
 
 function noteChange(): void {
   form.dataset["unsaved"] = "";
@@ -17,9 +16,5 @@ setUpPictures(form, noteChange);
 setUpRows(form, noteChange);
 form.addEventListener("input", (event) => {
   if ((event.target as HTMLInputElement).type !== "file") noteChange();
-});
-form.addEventListener("submit", () => (isSaving = true));
-addEventListener("beforeunload", (event) => {
-  if ("unsaved" in form.dataset && !isSaving) event.preventDefault();
 });
 if ("unsaved" in form.dataset) refreshPreview();

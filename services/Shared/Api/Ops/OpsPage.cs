@@ -66,7 +66,7 @@ public sealed record OpsPage(DateTimeOffset Now)
         );
 
     public SafeHtml Button(string key, string? style = "primary") =>
-        SafeHtml.Format($"""<div><button class="{style}">{this[key]}</button></div>""");
+        SafeHtml.Format($"""<div class="row form-actions"><button class="{style}">{this[key]}</button></div>""");
 
     /// <summary>A form that is only a button.</summary>
     public SafeHtml Action(string path, string key, string? style = null) => Form(path, "", Button(key, style));
@@ -173,7 +173,7 @@ public sealed record OpsPage(DateTimeOffset Now)
     /// <summary>A titled list; nothing if it is empty.</summary>
     public SafeHtml Section(string key, IEnumerable<SafeHtml> items) => SafeHtml.If(items.Any(), () => SafeHtml.Format(
                 $"""
-                <section><h2>{this[key]}</h2>
+                <section class="card"><h2>{this[key]}</h2>
                 <ol class="list">{items.Select(item => SafeHtml.Format($"<li>{item}</li>"))}</ol></section>
                 """
             ));

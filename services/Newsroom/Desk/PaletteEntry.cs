@@ -1,4 +1,0 @@
-namespace Broadsheet.Newsroom.Desk;
-
-/// <summary>A result in the palette. One with fields is an action, which the browser posts as a form.</summary>
-internal sealed record PaletteEntry(string Label, string Hint, string Url, Dictionary<string, string>? Fields = null);
