@@ -26,6 +26,8 @@ internal static class SettingsRoutes
     public static void AddSettingsPages(this WebApplicationBuilder builder)
     {
         builder.Services.AddScoped<ContentLanguageForms>().AddScoped<LanguageFileForms>().AddScoped<SettingsSearch>();
+        foreach (var page in SettingsMap.Pages)
+            builder.Services.AddSingleton(page);
     }
 
     public static void MapSettings(this RouteGroupBuilder pages)

@@ -71,3 +71,8 @@ function listenToKeys(form: HTMLFormElement): void {
 function getLatinKey(event: KeyboardEvent): string {
   return /^[ -~]+$/.test(event.key) ? event.key : event.code.replace('Key', '').toLowerCase();
 }
+
+// On a phone the views are one row that scrolls.
+const currentView = document.querySelector<HTMLElement>(".desk-views [aria-current]");
+const views = currentView?.parentElement;
+views?.scrollBy((currentView?.getBoundingClientRect().left ?? 0) - views.clientWidth / 2, 0);
