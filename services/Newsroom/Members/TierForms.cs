@@ -16,7 +16,7 @@ namespace Broadsheet.Newsroom.Members;
 /// <summary>The forms for tiers, accounts and donations. They are part of the site's settings.</summary>
 internal sealed class TierForms(IngestionClient api, MemberClient members, AuditLog audit, Actor actor, UiText text)
 {
-    private const string SavedUrl = MembershipRoutes.Url + "?done=saved";
+    private const string SavedUrl = MembershipRoutes.Url + "/options?done=saved";
 
     public async Task<IResult> ShowAsync(string? id, IFormCollection? typed = null, Problem? problem = null)
     {
@@ -63,7 +63,7 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
             version: 0
         );
         return problem is null
-            ? Results.Redirect(MembershipRoutes.Url + "/options?done=saved")
+            ? Results.Redirect(SavedUrl)
             : PageResults.RenderForm<MemberOptionsPage>(new { Typed = form }, problem);
     }
 
@@ -98,7 +98,9 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
             return await RequireAsync(overview => !overview.Tiers.ContainsKey(id), "members.tierInUse")
                 ?? (form.ContainsKey("confirmed") ? null : await WarnAsync(new { tiers }))
                 ?? await ChangeAsync(new { tiers }, basis.Value.Version);
-        var edited = Read(form, id == "" ? form.GetText("id") : id);
+        if (id == "")
+id = form.GetText("id") is { Length: > 0 } given ? given : Identifiers.Create(form.GetText("name"));
+var edited = Read(form, id);
         if (!edited.Ok)
             return edited.Problem;
         tiers.Insert(at < 0 ? tiers.Count : at, edited.Value);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
@@ -11,7 +10,6 @@ using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.Settings;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Site.Settings;
-using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Newsletters;
 
@@ -20,8 +18,6 @@ namespace Broadsheet.Newsroom.Newsletters;
 /// </summary>
 internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor actor, UiText text)
 {
-    private const int MaxIdStem = 24;
-
     public static void Map(RouteGroupBuilder group)
     {
         group.MapGet("/edit", (string? id, NewsletterForms forms) => forms.ShowAsync(id));
@@ -29,13 +25,6 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
         group.MapGet("/options", (string? done) => PageResults.Render<NewsletterOptionsPage>(new { done }));
         group.MapPost("/notifications", (IFormCollection form, NewsletterForms forms) => forms.SwitchAsync(form));
     }
-
-    // The random part keeps the subscribers of a deleted newsletter out of a new one with the same name.
-    private static string CreateId(string name) =>
-        string.Concat(Slug.Create(name, MaxIdStem).Where(sign => char.IsAsciiLetterOrDigit(sign) || sign == '-'))
-            .Trim('-')
-        + "-"
-        + RandomNumberGenerator.GetHexString(4, lowercase: true);
 
     private static NewsletterOptions Read(IFormCollection form) =>
         new()
@@ -72,7 +61,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
             if (at >= 0)
                 all.RemoveAt(at);
             else
-                (at, edited.Id) = (all.Count, CreateId(edited.Name).TrimStart('-'));
+                (at, edited.Id) = (all.Count, Identifiers.Create(edited.Name).TrimStart('-'));
             if (!form.ContainsKey("delete"))
                 all.Insert(at, edited);
             saved = await ChangeAsync(
@@ -82,7 +71,7 @@ internal sealed class NewsletterForms(IngestionClient api, AuditLog audit, Actor
             );
         }
         return saved.Ok
-            ? Results.Redirect(NewsletterRoutes.Url + "?done=saved")
+            ? Results.Redirect(NewsletterRoutes.Url + "/options?done=saved")
             : await ShowAsync(null, Read(form), SettingsForm.ExplainConflict(saved.Problem, text));
     }
 

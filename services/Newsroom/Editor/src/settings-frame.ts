@@ -10,7 +10,16 @@ function showCurrentPage(): void {
   if (link) list.scrollTop = link.offsetTop - list.clientHeight / 2;
 }
 
+function nameCurrencies(): void {
+  const names = new Intl.DisplayNames(document.documentElement.lang, { type: "currency", fallback: "none" });
+  for (const option of document.querySelectorAll<HTMLOptionElement>("[data-currencies] option")) {
+    const name = /^[A-Z]{3}$/.test(option.value) ? names.of(option.value) : undefined;
+    if (name) option.text = `${option.value} – ${name}`;
+  }
+}
+
 showCurrentPage();
+nameCurrencies();
 find("#menu").addEventListener("toggle", showCurrentPage);
 setUpSearch();
 watchForms();

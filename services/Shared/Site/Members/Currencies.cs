@@ -11,6 +11,10 @@ public static class Currencies
 
     public static bool IsInUse(string currency) => InUse.Value.Contains(currency);
 
+/// <summary>The codes of ISO 4217 that some country uses. A region without a currency has XXX or a sign.</summary>
+public static IEnumerable<string> ListInUse() =>
+InUse.Value.OfType<string>().Where(code => code is { Length: 3 } and not "XXX").Order(StringComparer.Ordinal);
+
     /// <summary>The largest amount, in the currency's smallest unit.</summary>
     public static long GetMaximum(string? currency) =>
         currency switch

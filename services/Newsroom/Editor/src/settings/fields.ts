@@ -33,6 +33,9 @@ export function setUpPictures(form: HTMLFormElement, onChange: () => void): void
   for (const field of form.querySelectorAll(".settings-picture")) {
     const input = find<HTMLInputElement>("[type=file]", field);
     const status = find("[role=status]", field);
+    const area = find(".drop-area", field);
+    for (const type of ["dragenter", "dragleave", "drop"])
+      input.addEventListener(type, () => area.classList.toggle("dragging", type === "dragenter"));
     input.onchange = async () => {
       const file = input.files?.[0];
       if (!file) return;
