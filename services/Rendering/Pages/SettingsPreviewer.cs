@@ -43,7 +43,12 @@ internal sealed class SettingsPreviewer(IServiceProvider services, SiteOptions s
 
         static IResult ToPreview(PageResponse page) =>
             TypedResults.Ok(
-                new SettingsPreview(Encoding.UTF8.GetString(page.Content), page.Styles, page.Scripts, page.Frames)
+                new SettingsPreview(
+                    StandInArticles.EmbedPictures(Encoding.UTF8.GetString(page.Content)),
+                    page.Styles,
+                    page.Scripts,
+                    page.Frames
+                )
             );
     }
 
@@ -62,13 +67,14 @@ internal sealed class SettingsPreviewer(IServiceProvider services, SiteOptions s
                 .Any(parameter => parameter.ParameterType == typeof(PageContextBuilder))
         );
 
-    private Task<PageResponse> FindPageAsync(string target, CancellationToken cancellation)
+    private async Task<PageResponse> FindPageAsync(string target, CancellationToken cancellation)
     {
         var parts = target.Split('#')[0].Split('?', 2);
         var path = PathString.FromUriComponent(parts[0]);
         var query = new QueryCollection(QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1)));
-        return PageRoutes.FindSearchEdition(site, path.Value) is { } edition
-            ? this.GetRequiredService<SearchPages>().GetResultsAsync(edition, query, cancellation)
-            : this.GetRequiredService<SitePages>().GetByAddressAsync(path, query, cancellation);
+        if (PageRoutes.FindSearchEdition(site, path.Value) is { } edition)
+            return await this.GetRequiredService<SearchPages>().GetResultsAsync(edition, query, cancellation);
+        return await this.GetRequiredService<StandInPages>().FindAsync(path.Value ?? "", cancellation)
+            ?? await this.GetRequiredService<SitePages>().GetByAddressAsync(path, query, cancellation);
     }
 }
