@@ -30,6 +30,16 @@ internal sealed class ConnectionChanges(
     private static readonly TimeSpan FreshSignIn = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan SendLimit = TimeSpan.FromSeconds(5);
 
+    /// <summary>Whether a connection must work before it is saved. An owner can skip that on purpose.</summary>
+    public static bool IsTested(IFormCollection form) => !form.ContainsKey("untested");
+
+    /// <summary>Returns to a connection's page, which says what the form has done.</summary>
+    public static IResult Finish(IFormCollection form, string url, string saved)
+    {
+        var done = IsTested(form) ? saved : "untested";
+        return Results.Redirect($"{url}?done={(form.ContainsKey("remove") ? "disconnected" : done)}");
+    }
+
     /// <summary>Returns null if the person has just proved who they are.</summary>
     public async Task<Problem?> ConfirmAsync(IFormCollection form)
     {

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Broadsheet.Hosting.Senders;
@@ -12,14 +11,11 @@ namespace Broadsheet.Mail;
 /// <summary>Sends one message after another. It never repeats one, and reconnects after a failure.</summary>
 public sealed class MailConnection : IAsyncDisposable
 {
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(60);
-
     private readonly Mailer mailer;
     private readonly SmtpRelay? relay;
     private readonly MailFolder folder;
     private readonly bool isBulk;
-    private Client? client;
+    private RelayClient? client;
 
     internal MailConnection(Mailer mailer, SmtpRelay? relay, MailFolder folder, bool isBulk)
     {
@@ -38,7 +34,7 @@ public sealed class MailConnection : IAsyncDisposable
         if (mailer.IsOnHold && !mail.IsForStaff)
             return new(MailOutcome.Unreachable, SendingHold.Reason);
 
-        using var message = mailer.Compose(mail, isBulk);
+        using var message = mailer.Compose(mail, isBulk, relay?.Header);
         if (message is null)
             return new(MailOutcome.BadAddress, "This is no e-mail address.") { MayConcernRecipient = true };
         var isReused = client is { IsConnected: true };
@@ -152,66 +148,24 @@ public sealed class MailConnection : IAsyncDisposable
         return new(MailOutcome.Accepted);
     }
 
-    private async Task<Client> ConnectAsync(SmtpRelay to, CancellationToken cancellation)
+    private async Task<RelayClient> ConnectAsync(SmtpRelay to, CancellationToken cancellation)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(ConnectTimeout);
-        var opened = new Client
-        {
-            Timeout = (int)ReplyTimeout.TotalMilliseconds,
-            LocalDomain = mailer.Domain,
-            CheckCertificateRevocation = mailer.ChecksRevocation,
-        };
-        // With MailKit's own socket, Nagle's algorithm holds each message for 40 ms.
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var opened = new RelayClient(mailer);
         try
         {
-            if (to.Origin is null)
-                await socket.ConnectAsync(to.Host, to.Port, limit.Token);
-            else
-                await socket.ConnectAsync(await ResolveEnteredAsync(to, limit.Token), to.Port, limit.Token);
-            await opened.ConnectAsync(socket, to.Host, to.Port, to.Security, limit.Token);
-            if (to.Credential is { } credential)
-                await opened.AuthenticateAsync(credential, limit.Token);
+            await opened.OpenAsync(to, cancellation);
             return opened;
         }
-        catch (Exception failure)
+        catch
         {
             opened.Dispose();
-            socket.Dispose();
-            // A busy relay says so in its greeting, which is about no message.
-            if (failure is SmtpCommandException reply && (int)reply.StatusCode < 500)
-                throw new IOException(reply.Message, reply);
             throw;
         }
-    }
-
-    // Both faults count as an outage, so that mail waits until they are repaired.
-    private async Task<IPAddress[]> ResolveEnteredAsync(SmtpRelay to, CancellationToken cancellation)
-    {
-        if (to.Origin!.Secrets is null)
-            throw new IOException("Its password was not restored. Enter it again at /newsroom/mail.");
-        var addresses = await mailer.Relays.ResolveAsync(to.Host, cancellation);
-        if (addresses is [])
-            throw new IOException("It is in a private network that Ingestion__Fetch__AllowedNetworks does not list.");
-        return addresses;
     }
 
     private void Close()
     {
         client?.Dispose();
         client = null;
-    }
-
-    private sealed class Client : SmtpClient
-    {
-        /// <summary>Whether the relay may have got the current message. Until then, a failure is harmless.</summary>
-        public bool IsTransferring { get; set; }
-
-        protected override void OnRecipientAccepted(
-            MimeMessage message,
-            MailboxAddress mailbox,
-            SmtpResponse response
-        ) => IsTransferring = true;
     }
 }

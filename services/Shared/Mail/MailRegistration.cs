@@ -18,7 +18,7 @@ public static class MailRegistration
         if (!builder.Properties.TryAdd(typeof(MailRegistration), true))
             return;
         builder.AddValidatedOptions<MailOptions>("Mail");
-        builder.Services.AddSingleton<MailFolder>().AddSingleton<Mailer>();
+        builder.Services.AddSingleton<MailFolder>().AddSingleton<Mailer>().AddSingleton<RelayTrial>();
         // A wrong relay or key ends the start, not the first sending.
         builder.AddStartCheck(services => services.GetRequiredService<Mailer>());
         builder.Services.AddTransient(services => new Backend(

@@ -97,7 +97,7 @@ public sealed class Mailer(
     }
 
     /// <summary>The signed message; null if its recipient is no address.</summary>
-    internal MimeMessage? Compose(OutgoingMail mail, bool isBulk = false)
+    internal MimeMessage? Compose(OutgoingMail mail, bool isBulk = false, string? relayHeader = null)
     {
         if (mail is { IsForStaff: false, IsEssential: false, UnsubscribeUrl: null })
             throw new ArgumentException("Optional mail to a reader needs a URL that unsubscribes.", nameof(mail));
@@ -121,6 +121,12 @@ public sealed class Mailer(
             var parts = line.Split(':', 2, StringSplitOptions.TrimEntries);
             message.Headers.Add(parts[0], parts[1]);
         }
+        // The operator's header of the same name wins.
+        if (
+            relayHeader?.Split(':', 2, StringSplitOptions.TrimEntries) is [var name, var value]
+            && !message.Headers.Contains(name)
+        )
+            message.Headers.Add(name, value);
         // Keeps out-of-office replies away (RFC 3834).
         message.Headers.Add("Auto-Submitted", "auto-generated");
         if (mail.UnsubscribeUrl is { } url)

@@ -25,9 +25,13 @@ public sealed record RelayAccount(
 
     public static readonly IReadOnlyList<string> Securities = ["starttls", "tls", "none"];
 
+    /// <summary>A header of newsletters, as <c>Name: value</c>; usually empty.</summary>
+    public string NewsletterHeader { get; init; } = "";
+
     /// <summary>Reads the fields of a form or of a saved connection.</summary>
-    public static RelayAccount Read(Func<string, string> field) =>
-        new(
+    public static RelayAccount Read(Func<string, string> field)
+    {
+        var account = new RelayAccount(
             field("host"),
             int.TryParse(field("port"), CultureInfo.InvariantCulture, out var port) ? port : 0,
             field("security"),
@@ -35,11 +39,16 @@ public sealed record RelayAccount(
             field("newsletterHost"),
             field("from")
         );
+        // Release 0.6 saved Postmark's hosts without the header.
+        var usual = RelayPreset.FindByHost(account.Host)?.Account.NewsletterHeader ?? "";
+        return account with { NewsletterHeader = field("newsletterHeader") is { Length: > 0 } own ? own : usual };
+    }
 
     public static RelayAccount Read(SavedConnection saved) => Read(name => saved.Values.GetValueOrDefault(name, ""));
 
     /// <summary>Whether a password of this account would travel to the same place, and as safely.</summary>
-    public bool SharesPasswordWith(RelayAccount other) => this == other with { From = From };
+    public bool SharesPasswordWith(RelayAccount other) =>
+        this == other with { From = From, NewsletterHeader = NewsletterHeader };
 
     public SavedConnection ToConnection(string password)
     {
@@ -50,6 +59,7 @@ public sealed record RelayAccount(
             ["security"] = Security,
             ["user"] = User,
             ["newsletterHost"] = NewsletterHost,
+            ["newsletterHeader"] = NewsletterHeader,
             ["from"] = From,
         };
         var secrets = User == "" ? [] : new Dictionary<string, string> { [PasswordKey] = password };
@@ -65,6 +75,9 @@ public sealed record RelayAccount(
             _ => SecureSocketOptions.StartTls,
         };
         var host = isBulk && NewsletterHost != "" ? NewsletterHost : Host;
-        return new(host, Port, security, User == "" ? null : new NetworkCredential(User, password));
+        return new(host, Port, security, User == "" ? null : new NetworkCredential(User, password))
+        {
+            Header = isBulk && NewsletterHeader != "" ? NewsletterHeader : null,
+        };
     }
 }

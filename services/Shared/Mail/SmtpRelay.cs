@@ -11,6 +11,9 @@ internal sealed record SmtpRelay(string Host, int Port, SecureSocketOptions Secu
     /// <summary>The connection that an administrator has entered; null for the operator's relay.</summary>
     public SavedConnection? Origin { get; init; }
 
+    /// <summary>A header that it needs in each message, as <c>Name: value</c>.</summary>
+    public string? Header { get; init; }
+
     /// <summary>
     /// Reads <c>smtp://user:password@host:587</c>, which requires STARTTLS unless it ends in <c>?tls=off</c>, or
     /// <c>smtps://user:password@host:465</c>. Null for an empty text.

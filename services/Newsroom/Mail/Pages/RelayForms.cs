@@ -9,12 +9,16 @@ using Broadsheet.Newsroom.Connections;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Stores.Connections;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Mail.Pages;
 
 /// <summary>Saves the relay for Newsroom and for Audience, so that neither needs the other to send.</summary>
 internal sealed class RelayForms(
     Mailer mailer,
+    RelayTrial trial,
+    HttpContext context,
+    IOptions<MailOptions> options,
     [FromKeyedServices(NewsroomService.Name)] ConnectionStore store,
     ConnectionClient audience,
     ConnectionChanges changes,
@@ -43,19 +47,30 @@ internal sealed class RelayForms(
         if (!isRemoval && (FindFault(typed, password) ?? await CheckHostsAsync(typed)) is { } fault)
             return Reject(fault);
 
+        if (!isRemoval && ConnectionChanges.IsTested(form) && await TryAsync(typed, password) is { } failure)
+            return Reject(failure);
+
         await using var former = mailer.Relay is null ? null : mailer.CreateConnection();
         var next = isRemoval ? SavedConnection.CreateEmpty(MailRegistration.RelayName) : typed.ToConnection(password);
         if (configuration.HasAudience() && await audience.SaveRelayAsync(next) is { } refusal)
             return Reject(refusal);
         await store.SaveAsync(next);
         await changes.AnnounceAsync(isRemoval ? "relay.removed" : "relay.saved", mailer.Relay, Url, former);
-        return Results.Redirect($"{Url}?done={(isRemoval ? "disconnected" : "relaySaved")}");
+        return ConnectionChanges.Finish(form, Url, "relaySaved");
 
         IResult Reject(Problem problem) => PageResults.RenderForm<MailOverviewPage>(new { typed }, problem);
     }
 
+    private Task<Problem?> TryAsync(RelayAccount typed, string password)
+    {
+        var account = typed with { From = options.Value.From ?? typed.From };
+        return trial.RunAsync(account.ToConnection(password), context.Features.Get<Person>()!.Email);
+    }
+
     private Problem? FindFault(RelayAccount typed, string password)
     {
+        if (typed.NewsletterHeader != "" && !IsHeader(typed.NewsletterHeader))
+            return new Problem(text["relay.badHeader"]).At("newsletterHeader");
         if (typed.NewsletterHost != "" && !IsHost(typed.NewsletterHost))
             return new Problem(text["relay.badHost"]).At("newsletterHost");
         if (!IsHost(typed.Host))
@@ -70,6 +85,13 @@ internal sealed class RelayForms(
             return password == "" ? null : new Problem(text["relay.needsUser"]).At("user");
         return password == "" ? new Problem(text["relay.needsPassword"]).At("password") : null;
     }
+
+    // Only a provider's own headers, so that none of the message's can be set.
+    private static bool IsHeader(string line) =>
+        line.Length <= MaxLength
+        && line.Split(':', 2) is [['X' or 'x', '-', ..] name, [_, ..] value]
+        && name.All(sign => char.IsAsciiLetterOrDigit(sign) || sign == '-')
+        && value.All(sign => sign is >= ' ' and <= '~');
 
     private static bool IsHost(string host) =>
         host.Length <= MaxLength && Uri.CheckHostName(host) != UriHostNameType.Unknown;
