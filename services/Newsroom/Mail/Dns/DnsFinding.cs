@@ -12,4 +12,11 @@ public sealed record DnsFinding(
     string Name,
     IReadOnlyList<string> Found,
     string? Proposal = null
-);
+)
+{
+    /// <summary>The kind of a permanent error. Its text is <c>mail.STANDARD.</c> and this name.</summary>
+    public string? Fault { get; init; }
+
+    /// <summary>The part of the record that causes it.</summary>
+    public string? Term { get; init; }
+}

@@ -26,8 +26,11 @@ internal sealed class SenderDomainCheck(Mailer mailer, IOptions<NewsroomOptions>
         );
     }
 
-    private async Task<DnsFinding> CheckSpfAsync(CancellationToken cancellation) =>
-        SenderRecordRules.JudgeSpf(mailer.Domain, await ListTextsAsync(mailer.Domain, cancellation));
+    private Task<DnsFinding> CheckSpfAsync(CancellationToken cancellation)
+    {
+        var provider = RelayPreset.FindByHost(mailer.Relay?.Split(':')[0] ?? "");
+        return new SpfCheck(name => ListTextsAsync(name, cancellation)).JudgeAsync(mailer.Domain, provider?.SpfInclude);
+    }
 
     private async Task<DnsFinding> CheckDkimAsync(CancellationToken cancellation)
     {
@@ -61,6 +64,11 @@ internal sealed class SenderDomainCheck(Mailer mailer, IOptions<NewsroomOptions>
                 return null;
             // A value of more than 255 characters comes in parts.
             return [.. response.Answers.TxtRecords().Select(record => string.Concat(record.Text))];
+        }
+        // A name in a record can be one that DNS cannot have.
+        catch (ArgumentException)
+        {
+            return [];
         }
         catch (Exception exception)
             when (exception is DnsResponseException or OperationCanceledException or NetworkInformationException)

@@ -3,24 +3,6 @@ namespace Broadsheet.Newsroom.Mail.Dns;
 /// <summary>Judges the TXT records at a DNS name. Null instead of records means that DNS did not answer.</summary>
 internal static class SenderRecordRules
 {
-    private const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
-
-    /// <summary>
-    /// Checks that there is one SPF record (RFC 7208), which allows somebody but not everybody. Only the provider knows
-    /// from which addresses the relay delivers, so this cannot tell whether the record covers them.
-    /// </summary>
-    public static DnsFinding JudgeSpf(string name, IReadOnlyList<string>? records) =>
-        Judge(
-            "SPF",
-            name,
-            records?.Where(record => record.Split(' ')[0].Equals("v=spf1", AnyCase)),
-            record =>
-                record.ToLowerInvariant().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..]
-                    is [not ("-all" or "~all" or "?all"), ..] terms
-                && !terms.Any(term => term is "all" or "+all"),
-            "v=spf1 include:YOUR-PROVIDER ~all"
-        );
-
     /// <summary>Checks that the one record has the site's public key (RFC 6376, section 3.6.1).</summary>
     public static DnsFinding JudgeDkim(string name, IReadOnlyList<string>? records, string publicKey) =>
         Judge(
