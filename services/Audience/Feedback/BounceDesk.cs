@@ -49,7 +49,8 @@ internal sealed class BounceDesk(
         var cause = BounceReply.FindCause(reply);
         if (reader.Failures.Count >= BounceRules.MaxFailures - 1)
             return cause < BounceCause.UnknownByWords;
-        return cause == BounceCause.Other || (cause == BounceCause.Unexplained && BounceReply.HasCode(reply));
+        return cause is BounceCause.Other or BounceCause.Doubtful
+            || (cause == BounceCause.Unexplained && BounceReply.HasCode(reply));
     }
 
     private static string GetRecipientId(Reader reader) => Recipient.CreateId(reader.SuppressedIn!, reader.Id);

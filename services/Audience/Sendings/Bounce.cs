@@ -25,6 +25,7 @@ internal sealed record Bounce(string Reply, bool IsHard)
             BounceCause.UnknownByCode => BounceVerdict.Dead,
             BounceCause.UnknownByWords => whenNamed,
             BounceCause.Unavailable when domain.Accepted > domain.Refused => whenNamed,
+            BounceCause.Doubtful when domain.Accepted > domain.Refused => BounceVerdict.Suspect,
             // Providers also call it a hard bounce when a server blocks the sender, so its own reply counts more.
             BounceCause.Unexplained when IsHard && !BounceReply.HasCode(Reply) => BounceVerdict.Dead,
             _ => BounceVerdict.Blameless,

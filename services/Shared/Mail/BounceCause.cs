@@ -9,6 +9,9 @@ public enum BounceCause
     /// <summary>It names no cause.</summary>
     Unexplained,
 
+    /// <summary>Only its status code points at the address. Some servers use these codes for a block too.</summary>
+    Doubtful,
+
     /// <summary>It says that the mailbox takes no mail. Some servers say that to a sender whom they block.</summary>
     Unavailable,
 

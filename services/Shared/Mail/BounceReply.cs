@@ -15,6 +15,12 @@ public static partial class BounceReply
     // It usually stands for a block, but Yandex and Postfix's access tables also give it for an unknown address.
     private const string Unauthorized = "5.7.1";
 
+    // A reporter derives it from the reply 551, which says that the user is elsewhere.
+    private const string Moved = "5.1.6";
+
+    // Some fault of the address, and no route to its domain.
+    private static readonly string[] Unreachable = ["1.0", "4.4"];
+
     // Subject and detail. 1.351 is Microsoft's for an address that another server does not know.
     private static readonly string[] UnknownAddress = ["1.1", "1.2", "1.3", "1.6", "1.10", "1.351"];
 
@@ -31,8 +37,11 @@ public static partial class BounceReply
         var named = ReadWords(words);
         if (codes.Contains(Unauthorized))
             return named == BounceCause.UnknownByWords ? BounceCause.Unavailable : BounceCause.Other;
-        var isConfirmed = named != BounceCause.Unexplained || IsCodedByServer(reply);
-        return codes.Exists(IsUnknownAddress) && isConfirmed ? BounceCause.UnknownByCode : named;
+        var isConfirmed = named != BounceCause.Unexplained || IsCodedByServer(reply, UnknownAddress);
+        if (codes.Exists(IsUnknownAddress) && isConfirmed)
+            return BounceCause.UnknownByCode;
+        var isDoubtful = codes.Contains(Moved) || IsCodedByServer(reply, Unreachable);
+        return named == BounceCause.Unexplained && isDoubtful ? BounceCause.Doubtful : named;
     }
 
     /// <summary>Whether a text quotes a mail server, and is not just a provider's description.</summary>
@@ -46,11 +55,11 @@ public static partial class BounceReply
     }
 
     // A status before the quoted reply is the guess of whoever reports it. And 552 means a full mailbox.
-    private static bool IsCodedByServer(string reply)
+    private static bool IsCodedByServer(string reply, string[] details)
     {
         var start = ReplyCode().Match(reply);
         return start.Value != "552"
-            && StatusCode().Matches(reply, start.Index).Any(code => IsUnknownAddress(code.Value));
+            && StatusCode().Matches(reply, start.Index).Any(code => details.Contains(code.Value[2..]));
     }
 
     private static bool IsUnknownAddress(string code) => UnknownAddress.Contains(code[2..]);

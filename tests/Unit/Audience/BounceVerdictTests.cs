@@ -82,6 +82,22 @@ public sealed class BounceVerdictTests
         Assert.Equal(BounceVerdict.Blameless, Judge(reply, Working, isHard: true));
     }
 
+    [Theory]
+    [InlineData("550 5.1.0 This address is rejected", "550 5.1.0 This sender address is rejected")]
+    [InlineData("5.1.6 smtp; 551 Not a customer of ours", "5.1.6 smtp; 551 Your IP is not a customer of ours")]
+    [InlineData("550 5.4.4 That domain is invalid", "550 5.4.4 Your domain is invalid")]
+    public void A_code_that_points_at_the_address_is_suspect_but_a_block_worded_alike_is_not(string dead, string block)
+    {
+        Assert.Equal(BounceVerdict.Suspect, Judge(dead, Working));
+        Assert.Equal(BounceVerdict.Suspect, Judge(dead, Working, isHard: true));
+
+        Assert.Equal(BounceVerdict.Blameless, Judge(block, Working, isHard: true));
+        // A provider that blocks the site in the very same words refuses its other readers too, if it has any.
+        Assert.All([new DomainTally(0, 1), new(0, 2, dead), new(1, 2, dead), new(20, 30, dead)], domain =>
+            Assert.Equal(BounceVerdict.Blameless, Judge(dead, domain, isHard: true))
+        );
+    }
+
     private static BounceVerdict Judge(string reply, DomainTally domain, bool isHard = false) =>
         new Bounce(SmtpReply.HideAddresses(reply), isHard).Judge(domain);
 }
