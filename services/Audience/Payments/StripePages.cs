@@ -21,7 +21,7 @@ internal sealed class StripePages(StripeApi stripe, StripeCatalog catalog, IOpti
         var metadata = StripeRecords.CreateMetadata(site.Value, order.Plan?.Tier.Id);
         // A donor may have no account, so the payment itself keeps the record.
         if (order is { Interval: null, Consent: { } consent })
-            metadata["broadsheet_consent"] = $"{consent.Time:u} {consent.Wording}";
+            metadata["broadsheet_consent"] = StripeRecords.Shorten($"{consent.Time:u} {consent.Wording}");
         var session = new SessionCreateOptions
         {
             Mode = order.Interval is null ? "payment" : "subscription",

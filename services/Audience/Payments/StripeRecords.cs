@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Broadsheet.Audience.Readers;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -14,6 +16,17 @@ internal static class StripeRecords
 
     // A bank debit can take three weeks, and Stripe retries a card for two.
     private static readonly TimeSpan PaymentTerm = TimeSpan.FromDays(21);
+
+    /// <summary>A value that fits Stripe's metadata. A longer one is cut, and ends in a hash of the whole.</summary>
+    public static string Shorten(string value)
+    {
+        const int MaxLength = 500;
+        if (value.Length <= MaxLength)
+            return value;
+        var end = "… sha256:" + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)));
+        var kept = MaxLength - end.Length;
+        return value[..(char.IsHighSurrogate(value[kept - 1]) ? kept - 1 : kept)] + end;
+    }
 
     public static Dictionary<string, string> CreateMetadata(SiteOptions site, string? tier)
     {
