@@ -44,5 +44,7 @@ function listBoxes(file: DataView): string[] {
 // libheif decodes in a timer, so its failures reach no caller.
 addEventListener('unhandledrejection', () => postMessage(null));
 addEventListener('message', ({ data }: MessageEvent<{ file: File; libraryUrl: string }>) => {
-  void convert(data.file, data.libraryUrl).then(result => postMessage(result));
+  void convert(data.file, data.libraryUrl)
+    .catch(() => null)
+    .then(result => postMessage(result));
 });

@@ -19,6 +19,7 @@ const orientationTag = 0x0112;
 
 /** Encodes a picture, no larger than the server keeps it. Transparent parts become white. */
 export async function encodeJpeg(source: Blob | ImageData): Promise<Blob> {
+  if (!isCanvasTruthful()) throw new Error('The browser falsifies what is read from a canvas.');
   const bitmap = await createImageBitmap(source);
   const scale = Math.min(1, maxEdge / Math.max(bitmap.width, bitmap.height));
   const canvas = new OffscreenCanvas(Math.round(bitmap.width * scale), Math.round(bitmap.height * scale));
@@ -29,6 +30,16 @@ export async function encodeJpeg(source: Blob | ImageData): Promise<Blob> {
   context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
   bitmap.close();
   return canvas.convertToBlob({ type: 'image/jpeg', quality });
+}
+
+// Against fingerprinting, Firefox can return random stripes without an error. Brave's slight noise is harmless.
+function isCanvasTruthful(): boolean {
+  const colour = [40, 120, 200, 255];
+  const context = new OffscreenCanvas(8, 8).getContext('2d');
+  if (!context) return false;
+  context.fillStyle = `rgb(${colour.slice(0, 3).join(' ')})`;
+  context.fillRect(0, 0, 8, 8);
+  return context.getImageData(0, 0, 8, 8).data.every((value, index) => Math.abs(value - (colour[index % 4] ?? 0)) < 8);
 }
 
 /** Replaces the metadata of a canvas's JPEG, which claims to be sRGB. */
