@@ -30,7 +30,9 @@ internal sealed class StripeConnector(
     // The newsroom needs the rest of the gateway's 30 seconds to announce the change.
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(15);
 
-    private string WebhookUrl => site.Value.AddressOf(AccountPaths.StripeEvents);
+    private static readonly Problem Locked = new Problem("The operator has set the key.").WithCode("connection.locked");
+
+private string WebhookUrl => site.Value.AddressOf(AccountPaths.StripeEvents);
 
     public async Task<StripeState> ReadAsync()
     {
@@ -51,32 +53,22 @@ internal sealed class StripeConnector(
     {
         var before = await ReadAsync();
         if (before.IsSetByOperator)
-            return new Problem("connection.locked");
+            return Locked;
         var key = order.Key == "" ? stripe.Keys.SecretKey ?? "" : order.Key;
         if (!HasForm(key, "sk_") && !HasForm(key, "rk_"))
-            return new Problem("payments.badKey").At("key");
+            return new Problem("Give a secret or restricted key.").WithCode("payments.badKey").At("key");
         if (order.WebhookSecret != "" && !HasForm(order.WebhookSecret, "whsec_"))
-            return new Problem("payments.badSecret").At("webhookSecret");
+            return new Problem("Give a signing secret.").WithCode("payments.badSecret").At("webhookSecret");
         // Test mode knows none of the real subscriptions, and sells memberships for a made-up card number.
         if (before.Mode == "live" && StripeKeys.GetMode(key) == "test")
-            return new Problem("payments.isLive").At("key");
+            return new Problem("A test key cannot replace a live one.").WithCode("payments.isLive").At("key");
 
         using var limit = new CancellationTokenSource(TimeLimit, time);
         var api = stripe.CreateClient(key).V1;
-        var fitsPayers = key == stripe.Keys.SecretKey;
-        var failure = await TryAsync(async () =>
-        {
-            await api.Subscriptions.ListAsync(new() { Limit = 1 }, null, limit.Token);
-            fitsPayers = fitsPayers || await FitsPayersAsync(api.Subscriptions, limit.Token);
-        });
-        if (failure is StripeException { HttpStatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })
-            return new Problem("payments.rejected").At("key");
-        if (failure is not null)
-            return new Problem("payments.unreachable");
-        if (!fitsPayers)
-            return new Problem(before.Mode == "test" ? "payments.hasTestMembers" : "payments.otherAccount");
+        if (await TryKeyAsync(api, key, order.IsUntested, limit.Token) is { } problem)
+return problem;
 
-        if (order.WebhookSecret == "")
+if (order.WebhookSecret == "")
             await SaveWithNewWebhookAsync(api.WebhookEndpoints, key, limit.Token);
         else
             await store.SaveAsync(StripeKeys.ToConnection(key, order.WebhookSecret));
@@ -87,14 +79,39 @@ internal sealed class StripeConnector(
     public async Task<Result<StripeState>> DisconnectAsync()
     {
         if ((await ReadAsync()).IsSetByOperator)
-            return new Problem("connection.locked");
+            return Locked;
         using var limit = new CancellationTokenSource(TimeLimit, time);
         await TryAsync(() => RemoveWebhooksAsync(stripe.V1.WebhookEndpoints, keptId: null, limit.Token));
         await store.SaveAsync(SavedConnection.CreateEmpty(OutsideChecks.Stripe));
         return await ReadAsync();
     }
 
-    private static bool HasForm(string secret, string prefix) =>
+    private async Task<Problem?> TryKeyAsync(V1Services api, string key, bool isUntested, CancellationToken limit)
+{
+var fitsPayers = key == stripe.Keys.SecretKey;
+List<string> missing = [];
+var failure = await TryAsync(async () =>
+{
+if (!isUntested)
+await api.Subscriptions.ListAsync(new() { Limit = 1 }, null, limit);
+// This protects members, so no owner can skip it.
+fitsPayers = fitsPayers || await FitsPayersAsync(api.Subscriptions, limit);
+// A secret key has every permission.
+if (!isUntested && HasForm(key, "rk_"))
+missing = await StripeRights.ListMissingAsync(api, limit);
+});
+if (failure is StripeException { HttpStatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })
+return new Problem("Stripe rejects the key.").WithCode("payments.rejected").At("key");
+if (failure is not null)
+return new Problem("Stripe did not answer.").WithCode("payments.unreachable").At("key");
+if (!fitsPayers && stripe.Keys.Mode == "test")
+return new Problem("Members have subscriptions of test mode.").WithCode("payments.hasTestMembers").At("key");
+if (!fitsPayers)
+return new Problem("The key belongs to another account.").WithCode("payments.otherAccount").At("key");
+return missing is [] ? null : new Problem("The key may not write.").WithCode("payments.readOnly", ("permissions", string.Join(", ", missing))).At("key");
+}
+
+private static bool HasForm(string secret, string prefix) =>
         secret.StartsWith(prefix, StringComparison.Ordinal)
         && secret.Length is > 6 and <= 500
         && secret.All(sign => sign is > ' ' and <= '~');

@@ -6,7 +6,7 @@ using Broadsheet.Newsroom.People;
 namespace Broadsheet.Newsroom.Connections;
 
 /// <summary>The page that connects Stripe. Only Audience keeps the key.</summary>
-internal sealed class StripeForms(ConnectionClient audience, ConnectionChanges changes, UiText text)
+internal sealed class StripeForms(ConnectionClient audience, ConnectionChanges changes)
 {
     public const string Url = "/newsroom/payments";
 
@@ -24,14 +24,20 @@ internal sealed class StripeForms(ConnectionClient audience, ConnectionChanges c
             return await ShowAsync(null, unconfirmed);
 
         var isRemoval = form.ContainsKey("remove");
-        var order = new StripeOrder { Key = form.GetText("key"), WebhookSecret = form.GetText("webhookSecret") };
+        var order = new StripeOrder
+        {
+            Key = form.GetText("key"),
+            WebhookSecret = form.GetText("webhookSecret"),
+            IsUntested = !ConnectionChanges.IsTested(form),
+        };
         var changed = await (isRemoval ? audience.DisconnectStripeAsync() : audience.ConnectStripeAsync(order));
-        if (changed.Problem is { Status: StatusCodes.Status400BadRequest } refusal)
-            return await ShowAsync(null, refusal with { Detail = text[refusal.Detail] });
+        // Audience of release 0.6 has the code as the detail.
+        if (changed.Problem is { Code: null, Status: StatusCodes.Status400BadRequest } refusal)
+            return await ShowAsync(null, refusal with { Code = refusal.Detail });
         if (!changed.Ok)
             return await ShowAsync(null, changed.Problem);
 
         await changes.AnnounceAsync(isRemoval ? "stripe.removed" : "stripe.saved", changed.Value.Mode, Url);
-        return Results.Redirect($"{Url}?done={(isRemoval ? "disconnected" : "stripeSaved")}");
+        return ConnectionChanges.Finish(form, Url, "stripeSaved");
     }
 }

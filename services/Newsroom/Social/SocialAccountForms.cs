@@ -4,6 +4,7 @@ using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Connections;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site.Social;
@@ -12,7 +13,7 @@ using Broadsheet.Site.Terms;
 namespace Broadsheet.Newsroom.Social;
 
 /// <summary>The page that connects social accounts.</summary>
-internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Actor actor)
+internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Actor actor, UiText text)
 {
     public const string Url = "/newsroom/social";
 
@@ -49,6 +50,13 @@ internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Ac
         );
     }
 
+    private Problem AddNextStep(Problem problem)
+    {
+        if (text.Find($"social.cause.{problem.Arguments?.GetValueOrDefault("cause")}") is not { } step)
+            return problem;
+        return problem with { Detail = $"{step}\n{text.Translate(problem).Detail}", Code = null };
+    }
+
     private async Task<IResult> SaveAsync(IFormCollection form)
     {
         var id = Find("id");
@@ -64,11 +72,15 @@ internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Ac
             Mirror = Find("mirror"),
         };
         var isRemoval = id is not null && form.ContainsKey("remove");
-        var changed = await (isRemoval ? api.Social.DisconnectAsync(id!) : api.Social.SaveAccountAsync(id, order));
+        var changed = await (
+            isRemoval
+                ? api.Social.DisconnectAsync(id!)
+                : api.Social.SaveAccountAsync(id, order, ConnectionChanges.IsTested(form))
+        );
         if (!changed.Ok)
-            return await ShowAsync(null, changed.Problem, id, order);
+            return await ShowAsync(null, AddNextStep(changed.Problem), id, order);
         await audit.RecordAsync(actor, isRemoval ? "social.removed" : "social.saved", changed.Value.Name, Url);
-        return Results.Redirect(Url + (isRemoval ? "?done=disconnected" : "?done=socialSaved"));
+        return ConnectionChanges.Finish(form, Url, "socialSaved");
 
         string? Find(string name) => form.GetText(name) is { Length: > 0 } value ? value : null;
     }

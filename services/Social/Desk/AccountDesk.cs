@@ -34,6 +34,7 @@ internal sealed class AccountDesk(
     public async Task<Result<SocialAccountReport>> SaveAsync(
         string? id,
         SocialAccountOrder order,
+        bool testsWriting,
         CancellationToken cancellation
     )
     {
@@ -63,9 +64,10 @@ internal sealed class AccountDesk(
                 known.Profile.Id,
                 order.Token!.Trim()
             );
-        var profile = await VerifyAsync(accounts.OpenNetwork(network, login), cancellation);
+        var profile = await VerifyAsync(accounts.OpenNetwork(network, login), testsWriting, cancellation);
         if (!profile.Ok)
-            return profile.Problem;
+            // The form of a connected account has only the token.
+            return known is null ? profile.Problem : profile.Problem with { Field = "token" };
         // Only Mastodon's ids belong to one server.
         var found = SocialAccount.Hash(
             $"{network}",
@@ -112,7 +114,7 @@ internal sealed class AccountDesk(
         string? first = null;
         foreach (var account in await accounts.ListAsync(network, stopping))
         {
-            var profile = await VerifyAsync(accounts.FindClient(account), stopping);
+            var profile = await VerifyAsync(accounts.FindClient(account), testsWriting: false, stopping);
             var error = profile.Problem?.Detail;
             await accounts.Records.ChangeAsync(
                 account.Id,
@@ -128,18 +130,24 @@ internal sealed class AccountDesk(
         return first;
     }
 
-    private static async Task<Result<RemoteProfile>> VerifyAsync(NetworkClient? client, CancellationToken cancellation)
+    private static async Task<Result<RemoteProfile>> VerifyAsync(
+        NetworkClient? client,
+        bool testsWriting,
+        CancellationToken cancellation
+    )
     {
+        if (client is null)
+            return new Problem(AccountDirectory.NoToken);
         try
         {
-            return client is null ? new Problem(AccountDirectory.NoToken) : await client.VerifyAsync(cancellation);
+            var profile = await client.VerifyAsync(cancellation);
+            if (testsWriting)
+                await client.VerifyWritingAsync(cancellation);
+            return profile;
         }
         catch (NetworkException failure)
         {
-            return new Problem(failure.Message, StatusCodes.Status422UnprocessableEntity).WithCode(
-                "social.failed",
-                ("reason", failure.Message)
-            );
+            return AccountInput.Explain(failure);
         }
     }
 

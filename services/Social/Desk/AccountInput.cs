@@ -46,6 +46,24 @@ internal static class AccountInput
             : new("The network, server and name cannot change. Leave them out, or connect another account.");
     }
 
+    /// <summary>A failed check, at the field that can remove its cause.</summary>
+    public static Problem Explain(NetworkException failure)
+    {
+        var problem = new Problem(failure.Message, StatusCodes.Status422UnprocessableEntity).WithCode(
+            "social.failed",
+            ("reason", failure.Message)
+        );
+        return failure switch
+        {
+            { Status: 403 } => problem.At("token") with { Arguments = Add("right") },
+            { Status: 401 } => problem.At("token") with { Arguments = Add("token") },
+            { Status: 400 } => problem.At("name") with { Arguments = Add("name") },
+            _ => problem.At("server") with { Arguments = Add("server") },
+        };
+
+        Dictionary<string, object?> Add(string cause) => new(problem.Arguments!) { ["cause"] = cause };
+    }
+
     public static NetworkLogin CreateLogin(SocialAccountOrder order)
     {
         var name = order.Name?.Trim() ?? "";

@@ -3,6 +3,7 @@ using Broadsheet.Api.Retries;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Hosting.Outside;
 using Broadsheet.Social.Sending;
+using Broadsheet.Web;
 
 namespace Broadsheet.Social.Desk;
 
@@ -10,6 +11,11 @@ namespace Broadsheet.Social.Desk;
 internal static class SocialApi
 {
     private const string Json = "application/json";
+
+    private static readonly ApiParameter TestWriting = new(
+        "testWriting",
+        "With true, a Mastodon token that may not post or upload gets 422. Nothing is posted."
+    );
 
     public static void MapSocialAccounts(this RouteGroupBuilder api)
     {
@@ -22,6 +28,7 @@ internal static class SocialApi
         api.MapPost("/social/accounts", (HttpRequest request, AccountDesk desk) => SaveAsync(null, request, desk))
             .Audit("social.saved")
             .Accepts<SocialAccountOrder>(Json)
+            .WithMetadata(TestWriting)
             .WithSummary("Connect a social account, after checking its token")
             .WithDescription(
                 "The site asks the network whose token it is, and responds with 422 if that fails. An account that is "
@@ -37,6 +44,7 @@ internal static class SocialApi
             .AllowDiskReserve()
             .Audit("social.saved")
             .Accepts<SocialAccountOrder>(Json)
+            .WithMetadata(TestWriting)
             .WithSummary("Replace the settings of a social account, and optionally its token")
             .WithDescription(
                 "Without `token` the stored one stays, and with only `token` the settings stay. A token that the "
@@ -115,8 +123,11 @@ internal static class SocialApi
     private static async Task<IResult> SaveAsync(string? id, HttpRequest request, AccountDesk desk)
     {
         var order = await RequestBody.ReadJsonAsync<SocialAccountOrder>(request, isContent: false);
+        var testsWriting = bool.TryParse(request.Query[TestWriting.Name], out var isSet) && isSet;
         return Respond(
-            order.Ok ? await desk.SaveAsync(id, order.Value, request.HttpContext.RequestAborted) : order.Problem
+            order.Ok
+                ? await desk.SaveAsync(id, order.Value, testsWriting, request.HttpContext.RequestAborted)
+                : order.Problem
         );
     }
 

@@ -20,6 +20,25 @@ internal sealed class MastodonClient(NetworkLogin login, NetworkTransport transp
         return new(id, $"@{account.GetText("username")}@{server.GetText("domain")}", account.GetUrl("url"), maxLength);
     }
 
+    // No post or file has the id 0. A server checks the token's scope first, and so responds with 403 or with 404.
+    public override async Task VerifyWritingAsync(CancellationToken cancellation)
+    {
+        await TryAsync(HttpMethod.Delete, "v1/statuses/0");
+        await TryAsync(HttpMethod.Put, "v1/media/0");
+
+        async Task TryAsync(HttpMethod method, string path)
+        {
+            try
+            {
+                await CallAsync(method, path, null, cancellation);
+            }
+            catch (NetworkException failure) when (failure.Status is 404 or 405 || failure.IsAboutContent)
+            {
+                // The token got past the check of its scope.
+            }
+        }
+    }
+
     public override Task<RemotePost> CreateAsync(OutgoingPost post, string key, CancellationToken cancellation) =>
         WriteAsync(null, post, key, cancellation);
 

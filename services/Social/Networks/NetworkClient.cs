@@ -15,6 +15,9 @@ internal abstract class NetworkClient(NetworkLogin login)
     /// <summary>Checks the token and its rights without posting.</summary>
     public abstract Task<RemoteProfile> VerifyAsync(CancellationToken cancellation);
 
+    /// <summary>Checks the right to post, where reading cannot tell it. It changes nothing.</summary>
+    public virtual Task VerifyWritingAsync(CancellationToken cancellation) => Task.CompletedTask;
+
     /// <summary>Posts. Where a network takes the key, repeating it makes no second post.</summary>
     public abstract Task<RemotePost> CreateAsync(OutgoingPost post, string key, CancellationToken cancellation);
 

@@ -40,7 +40,10 @@ internal sealed class TelegramClient(NetworkLogin login, NetworkTransport transp
             throw new NetworkException(
                 NetworkFault.Rejected,
                 "Make the bot an administrator of the channel, with the right to post."
-            );
+            )
+            {
+                Status = StatusCodes.Status403Forbidden,
+            };
         var name = chat.FindText("username") is { } handle ? "@" + handle : chat.GetText("title");
         return new(chat.GetText("id"), name, GetUrl(chat), MaxCaptionLength);
     }

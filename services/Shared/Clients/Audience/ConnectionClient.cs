@@ -3,10 +3,7 @@ using Broadsheet.Hosting.Outside;
 
 namespace Broadsheet.Clients.Audience;
 
-/// <summary>
-/// Gives Audience its relay and its Stripe account. No endpoint returns a secret. A problem with status 400 has the key
-/// of a newsroom text as its detail.
-/// </summary>
+/// <summary>Gives Audience its relay and its Stripe account. No endpoint returns a secret.</summary>
 public sealed class ConnectionClient(IHttpClientFactory clients, TimeProvider time)
     : ServiceClient(clients, time, nameof(AudienceClient), AudienceClient.Unavailable)
 {

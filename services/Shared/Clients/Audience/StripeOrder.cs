@@ -8,4 +8,7 @@ public sealed class StripeOrder
 
     /// <summary>The signing secret of an endpoint that was added by hand; empty to have one created.</summary>
     public required string WebhookSecret { get; init; }
+
+    /// <summary>Whether the key is saved even if Stripe rejects it.</summary>
+    public bool IsUntested { get; init; }
 }

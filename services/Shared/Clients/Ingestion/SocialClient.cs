@@ -10,10 +10,18 @@ public sealed class SocialClient(IngestionClient api)
         api.GetAsync<SocialAccountReport[]>($"/api/social/accounts");
 
     /// <summary>Changes an account, or without an id connects one.</summary>
-    public Task<Result<SocialAccountReport>> SaveAccountAsync(string? id, SocialAccountOrder order) =>
+    public Task<Result<SocialAccountReport>> SaveAccountAsync(
+        string? id,
+        SocialAccountOrder order,
+        bool testsWriting
+    ) =>
         id is null
-            ? api.PostAsync<SocialAccountReport>($"/api/social/accounts", order)
-            : api.SendAsync<SocialAccountReport>(HttpMethod.Put, $"/api/social/accounts/{id}", order);
+            ? api.PostAsync<SocialAccountReport>($"/api/social/accounts?testWriting={testsWriting}", order)
+            : api.SendAsync<SocialAccountReport>(
+                HttpMethod.Put,
+                $"/api/social/accounts/{id}?testWriting={testsWriting}",
+                order
+            );
 
     public Task<Result<SocialAccountReport>> DisconnectAsync(string id) =>
         api.SendAsync<SocialAccountReport>(HttpMethod.Delete, $"/api/social/accounts/{id}");
