@@ -17,6 +17,7 @@ namespace Broadsheet.Audience.Payments;
 internal sealed class StripeConnector(
     StripeApi stripe,
     StripeSetupCheck setup,
+    [FromKeyedServices(OutsideChecks.Stripe)] OutsideMonitor monitor,
     Reconciler reconciler,
     DocumentCollection<Member> members,
     [FromKeyedServices(AudienceService.Name)] ConnectionStore store,
@@ -32,13 +33,16 @@ internal sealed class StripeConnector(
 
     private static readonly Problem Locked = new Problem("The operator has set the key.").WithCode("connection.locked");
 
-private string WebhookUrl => site.Value.AddressOf(AccountPaths.StripeEvents);
+    private string WebhookUrl => site.Value.AddressOf(AccountPaths.StripeEvents);
 
     public async Task<StripeState> ReadAsync()
     {
         await store.RunAsync(default);
         var keys = stripe.Keys;
         var hasWebhook = !string.IsNullOrEmpty(keys.WebhookSecret);
+        var findings = hasWebhook ? setup.ListFindings() : [];
+        if (keys.SecretKey is not null && monitor.Problem is { } failure)
+            findings.Insert(0, new Finding("stripe.failing", "").Then(failure));
         return new(
             keys.Mode,
             keys.IsSetByOperator,
@@ -46,7 +50,10 @@ private string WebhookUrl => site.Value.AddressOf(AccountPaths.StripeEvents);
             hasWebhook,
             StripeSetupCheck.Events,
             hasWebhook ? setup.FindProblem() : null
-        );
+        )
+        {
+            Findings = findings,
+        };
     }
 
     public async Task<Result<StripeState>> ConnectAsync(StripeOrder order)
@@ -66,12 +73,16 @@ private string WebhookUrl => site.Value.AddressOf(AccountPaths.StripeEvents);
         using var limit = new CancellationTokenSource(TimeLimit, time);
         var api = stripe.CreateClient(key).V1;
         if (await TryKeyAsync(api, key, order.IsUntested, limit.Token) is { } problem)
-return problem;
+            return problem;
 
-if (order.WebhookSecret == "")
+        if (order.WebhookSecret == "")
             await SaveWithNewWebhookAsync(api.WebhookEndpoints, key, limit.Token);
         else
             await store.SaveAsync(StripeKeys.ToConnection(key, order.WebhookSecret));
+        // The findings about the former key no longer count.
+        if (!order.IsUntested)
+            monitor.ReportSuccess();
+        setup.Wake();
         await reconciler.RequestAsync();
         return await ReadAsync();
     }
@@ -87,31 +98,37 @@ if (order.WebhookSecret == "")
     }
 
     private async Task<Problem?> TryKeyAsync(V1Services api, string key, bool isUntested, CancellationToken limit)
-{
-var fitsPayers = key == stripe.Keys.SecretKey;
-List<string> missing = [];
-var failure = await TryAsync(async () =>
-{
-if (!isUntested)
-await api.Subscriptions.ListAsync(new() { Limit = 1 }, null, limit);
-// This protects members, so no owner can skip it.
-fitsPayers = fitsPayers || await FitsPayersAsync(api.Subscriptions, limit);
-// A secret key has every permission.
-if (!isUntested && HasForm(key, "rk_"))
-missing = await StripeRights.ListMissingAsync(api, limit);
-});
-if (failure is StripeException { HttpStatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })
-return new Problem("Stripe rejects the key.").WithCode("payments.rejected").At("key");
-if (failure is not null)
-return new Problem("Stripe did not answer.").WithCode("payments.unreachable").At("key");
-if (!fitsPayers && stripe.Keys.Mode == "test")
-return new Problem("Members have subscriptions of test mode.").WithCode("payments.hasTestMembers").At("key");
-if (!fitsPayers)
-return new Problem("The key belongs to another account.").WithCode("payments.otherAccount").At("key");
-return missing is [] ? null : new Problem("The key may not write.").WithCode("payments.readOnly", ("permissions", string.Join(", ", missing))).At("key");
-}
+    {
+        var fitsPayers = key == stripe.Keys.SecretKey;
+        List<string> missing = [];
+        var failure = await TryAsync(async () =>
+        {
+            if (!isUntested)
+                await api.Subscriptions.ListAsync(new() { Limit = 1 }, null, limit);
+            // This protects members, so no owner can skip it.
+            fitsPayers = fitsPayers || await FitsPayersAsync(api.Subscriptions, limit);
+            // A secret key has every permission.
+            if (!isUntested && HasForm(key, "rk_"))
+                missing = await StripeRights.ListMissingAsync(api, limit);
+        });
+        if (failure is StripeException { HttpStatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })
+            return new Problem("Stripe rejects the key.").WithCode("payments.rejected").At("key");
+        if (failure is not null)
+            return new Problem("Stripe did not answer.").WithCode("payments.unreachable").At("key");
+        if (!fitsPayers && stripe.Keys.Mode == "test")
+            return new Problem("Members have subscriptions of test mode.")
+                .WithCode("payments.hasTestMembers")
+                .At("key");
+        if (!fitsPayers)
+            return new Problem("The key belongs to another account.").WithCode("payments.otherAccount").At("key");
+        return missing is []
+            ? null
+            : new Problem("The key may not write.")
+                .WithCode("payments.readOnly", ("permissions", string.Join(", ", missing)))
+                .At("key");
+    }
 
-private static bool HasForm(string secret, string prefix) =>
+    private static bool HasForm(string secret, string prefix) =>
         secret.StartsWith(prefix, StringComparison.Ordinal)
         && secret.Length is > 6 and <= 500
         && secret.All(sign => sign is > ' ' and <= '~');

@@ -1,4 +1,5 @@
 using System.Net;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -31,25 +32,27 @@ internal sealed class StripeSetupCheck(StripeApi stripe, StripeCatalog catalog, 
         "charge.dispute.closed",
     ];
 
-    private volatile List<string> faults = [];
+    private volatile List<Finding> faults = [];
     private volatile List<string>? currencies;
 
-    /// <summary>The faults as of the last run, with those of the current prices; null if there are none.</summary>
-    public string? FindProblem()
+    public string? FindProblem() => Finding.Join(ListFindings())?.ToString();
+
+    /// <summary>The faults as of the last run, with those of the current prices.</summary>
+    public List<Finding> ListFindings()
     {
         var unsupported = PriceWarnings
             .ListCurrencies(site.Value.Tiers, site.Value.DonationCurrency)
             .Where(code => currencies?.Contains(code, StringComparer.OrdinalIgnoreCase) == false)
-            .Select(code => $"The Stripe account cannot charge {code}.");
-        List<string> all = [.. faults, .. unsupported, .. PriceWarnings.ListUnchargeable(site.Value.Tiers)];
+            .Select(code => new Finding("stripe.currency", $"The Stripe account cannot charge {code}."));
+        List<Finding> all = [.. faults, .. unsupported, .. PriceWarnings.ListUnchargeable(site.Value.Tiers)];
         if (stripe.Keys is { SecretKey: not null, WebhookSecret: null })
-            all.Add("The webhook's signing secret is missing at /newsroom/payments.");
-        return all is [] ? null : string.Join(' ', all);
+            all.Add(new Finding("stripe.secret", "The webhook's signing secret is missing at /newsroom/payments."));
+        return all;
     }
 
     public override async Task RunAsync(CancellationToken stopping)
     {
-        var found = new List<string>();
+        var found = new List<Finding>();
         var api = stripe.V1;
         NextPause = IntervalWhileFailing;
         try
@@ -79,7 +82,7 @@ internal sealed class StripeSetupCheck(StripeApi stripe, StripeCatalog catalog, 
             }
             catch (StripeException exception) when (exception.HttpStatusCode == HttpStatusCode.Forbidden)
             {
-                found.Add($"The key may not read {subject}.");
+                found.Add(new Finding("stripe.mayNotRead", $"The key may not read {subject}."));
             }
         }
     }
@@ -87,7 +90,7 @@ internal sealed class StripeSetupCheck(StripeApi stripe, StripeCatalog catalog, 
     protected override Task<bool> MayBeDueAsync(CancellationToken stopping) =>
         Task.FromResult(stripe.Keys.SecretKey is not null);
 
-    private async Task CheckWebhooksAsync(List<string> found, CancellationToken stopping)
+    private async Task CheckWebhooksAsync(List<Finding> found, CancellationToken stopping)
     {
         var enabled = await stripe
             .V1.WebhookEndpoints.ListAutoPagingAsync(new() { Limit = StripeApi.PageSize }, cancellationToken: stopping)
@@ -99,17 +102,32 @@ internal sealed class StripeSetupCheck(StripeApi stripe, StripeCatalog catalog, 
             .SelectMany(endpoint => endpoint.EnabledEvents)
             .ToList();
         if (sent is [])
-            found.Add($"No enabled webhook endpoint has the URL {url}.");
+            found.Add(new Finding("stripe.noWebhook", $"No enabled webhook endpoint has the URL {url}."));
         else if (!sent.Contains("*") && Events.Except(sent).Any())
-            found.Add($"The webhook endpoint lacks the events {string.Join(", ", Events.Except(sent))}.");
+            found.Add(
+                new Finding(
+                    "stripe.events",
+                    $"The webhook endpoint lacks the events {string.Join(", ", Events.Except(sent))}."
+                )
+            );
         if (enabled.Exists(endpoint => endpoint.Url.Contains("/members/webhooks/stripe", StringComparison.Ordinal)))
-            found.Add("Ghost's webhook endpoint is enabled, so Ghost also signs up this site's new members.");
+            found.Add(
+                new Finding(
+                    "stripe.ghost",
+                    "Ghost's webhook endpoint is enabled, so Ghost also signs up this site's new members."
+                )
+            );
     }
 
-    private async Task CheckPortalAsync(List<string> found, CancellationToken stopping)
+    private async Task CheckPortalAsync(List<Finding> found, CancellationToken stopping)
     {
         if (!await catalog.HasPortalAsync(stopping))
-            found.Add("The customer portal is not set up for cancelling, so members get one without your terms.");
+            found.Add(
+                new Finding(
+                    "stripe.portal",
+                    "The customer portal is not set up for cancelling, so members get one without your terms."
+                )
+            );
     }
 
     private async Task ReadCurrenciesAsync(CancellationToken stopping)

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Localization;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
@@ -99,8 +100,8 @@ internal sealed class TierForms(IngestionClient api, MemberClient members, Audit
                 ?? (form.ContainsKey("confirmed") ? null : await WarnAsync(new { tiers }))
                 ?? await ChangeAsync(new { tiers }, basis.Value.Version);
         if (id == "")
-id = form.GetText("id") is { Length: > 0 } given ? given : Identifiers.Create(form.GetText("name"));
-var edited = Read(form, id);
+            id = form.GetText("id") is { Length: > 0 } given ? given : Identifiers.Create(form.GetText("name"));
+        var edited = Read(form, id);
         if (!edited.Ok)
             return edited.Problem;
         tiers.Insert(at < 0 ? tiers.Count : at, edited.Value);
@@ -113,9 +114,9 @@ var edited = Read(form, id);
     private async Task<Problem?> WarnAsync(object fields)
     {
         var preview = await api.Settings.PreviewAsync(ToPatch(fields), "/");
-        return preview.Value?.Warnings is { } warnings
-            ? new($"{string.Join(' ', warnings)} {text["members.confirmDelete"]}", StatusCodes.Status409Conflict)
-            : preview.Problem;
+        if ((preview.Value?.Findings?.Select(text.Catalog.Translate) ?? preview.Value?.Warnings) is not { } warnings)
+            return preview.Problem;
+        return new($"{string.Join(' ', warnings)} {text["members.confirmDelete"]}", StatusCodes.Status409Conflict);
     }
 
     private Problem? CheckPrice(string typed, TypedAmount amount)

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Localization;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.Overview;
@@ -37,12 +38,7 @@ internal static class SiteHealth
             .ToList();
         yield return new("overview.services", null, troubled is [] ? "good" : "bad", troubled);
         if (outside is not [])
-            yield return new(
-                "overview.outside",
-                null,
-                "bad",
-                [.. outside.Select(one => $"{one.Problem} {one.Remedy}")]
-            );
+            yield return new("overview.outside", null, "bad", [.. outside.Select(one => Describe(one, text))]);
         yield return JudgeDelivery(site, text);
         List<string> failing = [.. site.FailingSources, .. site.PausedSources];
         yield return new(
@@ -62,6 +58,12 @@ internal static class SiteHealth
             );
         yield return JudgeBackups(site, text);
     }
+
+    // An owner connects these services, and their pages have the causes. The others are an operator's business.
+    private static string Describe(OutsideServiceStatus outside, UiText text) =>
+        text.Language != BuiltInTexts.English && text.Find("overview.outside." + outside.Name) is { } own
+            ? own
+            : $"{outside.Problem} {outside.Remedy}";
 
     private static Check JudgeDelivery(SiteStatus site, UiText text)
     {

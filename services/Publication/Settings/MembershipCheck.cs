@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Settings;
@@ -26,13 +27,13 @@ internal sealed class MembershipCheck(
             || before.Tiers!.Any(tier => overview.Tiers.ContainsKey(tier.Id));
     }
 
-    public async Task<List<string>> ListWarningsAsync(
+    public async Task<List<Finding>> ListWarningsAsync(
         SiteSettings before,
         SiteSettings after,
         CancellationToken cancellation
     )
     {
-        List<string> warnings =
+        List<Finding> warnings =
         [
             .. PriceWarnings
                 .List(after.Tiers!, after.DonationCurrency)
@@ -48,12 +49,27 @@ internal sealed class MembershipCheck(
         foreach (var id in removed)
         {
             if (overview?.Tiers.GetValueOrDefault(id) is > 0 and var holders)
-                warnings.Add($"Members of the tier {id}: {holders}. They keep it, and their payments go on.");
+                warnings.Add(
+                    new Finding(
+                        "tier.members",
+                        $"Members of the tier {id}: {holders}. They keep it, and their payments go on."
+                    )
+                );
             if (usage?.Articles.GetValueOrDefault(id) is > 0 and var articles)
-                warnings.Add($"Published articles for the tier {id}: {articles}. They stay restricted to it.");
+                warnings.Add(
+                    new Finding(
+                        "tier.articles",
+                        $"Published articles for the tier {id}: {articles}. They stay restricted to it."
+                    )
+                );
         }
         if (usage?.IsComplete != true)
-            warnings.Add("Not all articles were counted. Those of a removed tier stay restricted to it.");
+            warnings.Add(
+                new Finding(
+                    "tier.uncounted",
+                    "Not all articles were counted. Those of a removed tier stay restricted to it."
+                )
+            );
         return warnings;
     }
 

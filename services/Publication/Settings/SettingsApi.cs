@@ -215,7 +215,13 @@ internal static class SettingsApi
             settings.Value.Values,
             context.RequestAborted
         );
-        return TypedResults.Ok(page with { Warnings = warnings is [] ? null : warnings });
+        return TypedResults.Ok(
+            page with
+            {
+                Warnings = warnings is [] ? null : [.. warnings.Select(warning => warning.ToString())],
+                Findings = warnings is [] ? null : warnings,
+            }
+        );
     }
 
     private static async Task<Result<JsonObject>> ReadPatchAsync(HttpRequest request) =>

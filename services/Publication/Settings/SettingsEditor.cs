@@ -123,7 +123,8 @@ internal sealed class SettingsEditor(
                 return values.Problem;
             var after = values.Value;
             var effective = rules.GetEffective(after);
-            var warnings = await memberships.ListWarningsAsync(rules.GetEffective(before), effective, cancellation);
+            var findings = await memberships.ListWarningsAsync(rules.GetEffective(before), effective, cancellation);
+            var warnings = findings.ConvertAll(finding => finding.ToString());
             if (await memberships.NeedsAccountsAsync(rules.GetEffective(before), effective))
             {
                 after = after with { Accounts = true };

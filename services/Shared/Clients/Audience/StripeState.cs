@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Clients.Audience;
 
 /// <summary>The site's connection to Stripe, without its secrets.</summary>
@@ -14,4 +16,8 @@ public sealed record StripeState(
     bool HasWebhook,
     IReadOnlyList<string> Events,
     string? Advice
-);
+)
+{
+    /// <summary>The same faults with their codes, and a failure of the requests to Stripe.</summary>
+    public IReadOnlyList<Finding> Findings { get; init; } = [];
+}

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Site.Members;
 
@@ -11,9 +12,9 @@ public static class Currencies
 
     public static bool IsInUse(string currency) => InUse.Value.Contains(currency);
 
-/// <summary>The codes of ISO 4217 that some country uses. A region without a currency has XXX or a sign.</summary>
-public static IEnumerable<string> ListInUse() =>
-InUse.Value.OfType<string>().Where(code => code is { Length: 3 } and not "XXX").Order(StringComparer.Ordinal);
+    /// <summary>The codes of ISO 4217 that some country uses. A region without a currency has XXX or a sign.</summary>
+    public static IEnumerable<string> ListInUse() =>
+        InUse.Value.OfType<string>().Where(code => code is { Length: 3 } and not "XXX").Order(StringComparer.Ordinal);
 
     /// <summary>The largest amount, in the currency's smallest unit.</summary>
     public static long GetMaximum(string? currency) =>
@@ -26,13 +27,15 @@ InUse.Value.OfType<string>().Where(code => code is { Length: 3 } and not "XXX").
         };
 
     /// <summary>The reason why Stripe would not charge an amount; null if none is known.</summary>
-    public static string? FindProblem(Money price)
+    public static Finding? FindProblem(Money price)
     {
         var minimum = price with { Amount = GetMinimum(price.Currency) };
         if (price.Amount < minimum.Amount)
-            return $"Stripe charges at least {minimum}.";
+            return new Finding("price.minimum", $"Stripe charges at least {minimum}.");
         var step = price with { Amount = GetStep(price.Currency) };
-        return price.Amount % step.Amount == 0 ? null : $"Stripe charges only multiples of {step}.";
+        return price.Amount % step.Amount == 0
+            ? null
+            : new Finding("price.step", $"Stripe charges only multiples of {step}.");
     }
 
     /// <summary>The currency's sign where a reader cannot take it for another, and else its code.</summary>

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Members;
 
 /// <summary>Finds currencies and prices that are valid settings, but that readers could not pay.</summary>
@@ -12,21 +14,29 @@ public static class PriceWarnings
                 .Except([""]),
         ];
 
-    /// <summary>One sentence for each doubt.</summary>
-    public static IEnumerable<string> List(IReadOnlyList<TierOptions> tiers, string? donationCurrency)
+    /// <summary>One finding for each doubt.</summary>
+    public static IEnumerable<Finding> List(IReadOnlyList<TierOptions> tiers, string? donationCurrency)
     {
         foreach (var currency in ListCurrencies(tiers, donationCurrency).Where(code => !Currencies.IsInUse(code)))
-            yield return $"No country is known to use the currency {currency}. Check its spelling.";
+            yield return new Finding(
+                "price.currency",
+                $"No country is known to use the currency {currency}. Check its spelling."
+            );
         foreach (var warning in ListUnchargeable(tiers))
             yield return warning;
         if (ListCurrencies(tiers, null).Count > 1)
-            yield return "The tiers have different currencies. A member cannot change to a plan in another currency.";
+            yield return new Finding(
+                "price.mixed",
+                "The tiers have different currencies. A member cannot change to a plan in another currency."
+            );
     }
 
-    public static IEnumerable<string> ListUnchargeable(IEnumerable<TierOptions> tiers)
+    public static IEnumerable<Finding> ListUnchargeable(IEnumerable<TierOptions> tiers)
     {
         foreach (var plan in tiers.SelectMany(tier => tier.ListPlans()))
             if (Currencies.FindProblem(plan.Price) is { } problem)
-                yield return $"{plan.Tier.Name} cannot be sold for {plan.Price}. {problem}";
+                yield return new Finding("price.unsold", $"{plan.Tier.Name} cannot be sold for {plan.Price}.").Then(
+                    problem
+                );
     }
 }

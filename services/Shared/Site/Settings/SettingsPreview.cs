@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Site.Settings;
 
 /// <summary>A page of the site, rendered with settings that are not saved.</summary>
@@ -14,4 +16,7 @@ public sealed record SettingsPreview(
 {
     /// <summary>Doubts about the change, one sentence each; absent if there are none.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
+
+    /// <summary>The same warnings with their codes.</summary>
+    public IReadOnlyList<Finding>? Findings { get; init; }
 }
