@@ -161,8 +161,11 @@ internal sealed class ExportSpooler(
                 new(
                     ImportNote.Changed,
                     null,
-                    $"The old site has the time zone {zone}, and this one {own}. To keep the dates that readers "
-                        + "know, change it under Settings before you import."
+                    new Finding(
+                        "import.timeZone",
+                        $"The old site has the time zone {zone}, and this one {own}. To keep the dates that readers "
+                            + $"know, change it under Settings before you import."
+                    )
                 )
             );
         return notes;

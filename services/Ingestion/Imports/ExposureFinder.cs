@@ -40,7 +40,10 @@ internal sealed class ExposureFinder(
                 notes[post.Article.Id] = new(
                     ImportNote.Exposed,
                     post.Article.Headline,
-                    $"It is not public in the export, but readers get it at {path}. Unpublish it if they must not."
+                    new Finding(
+                        "import.exposed",
+                        $"It is not public in the export, but readers get it at {path}. Unpublish it if they must not."
+                    )
                 );
         }
         return notes;

@@ -26,7 +26,10 @@ internal sealed record ImportPost(
     public IReadOnlyList<ImportNote> Notes { get; init; } = [];
 
     /// <summary>The notes that need no action, and are counted instead of listed.</summary>
-    public IReadOnlyList<string> RoutineNotes { get; init; } = [];
+    public IReadOnlyList<Finding> RoutineFindings { get; init; } = [];
+
+    /// <summary>The same in a spool of release 0.6.</summary>
+    public IReadOnlyList<string>? RoutineNotes { get; init; }
 
     /// <inheritdoc cref="ArchivePost.UnknownNames"/>
     public IReadOnlyList<UnknownName> UnknownNames { get; init; } = [];

@@ -32,7 +32,10 @@ internal sealed partial class ImportRun(
 {
     private const int MediaPerStep = 25;
     private const int MediaPerCheck = 200;
-    private const string OnlyMissingPictures = "It has no text, and its pictures are missing.";
+    private static readonly Finding OnlyMissingPictures = new Finding(
+        "import.onlyMissingPictures",
+        "It has no text, and its pictures are missing."
+    );
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs a job to its end. While a service or the database is down it waits, and says why.</summary>
@@ -125,8 +128,7 @@ internal sealed partial class ImportRun(
                 .Select(file => new ImportNote(
                     ImportNote.Missing,
                     file.UsedBy,
-                    $"The {(file.IsRecording ? "recording" : file.IsPicture() ? "picture" : "document")} "
-                        + $"{file.Url} is missing. {file.Error}"
+                    DescribeMissing(file).Then(file.Error)
                 )),
         ];
         await keeper.RememberAttachmentsAsync(job.Status.SiteUrl, stored, lease.Token);
@@ -194,6 +196,15 @@ internal sealed partial class ImportRun(
                 NextBatch = job.NextBatch + 1,
             }
         );
+    }
+
+    private static Finding DescribeMissing(ImportMedium file)
+    {
+        if (file.IsRecording)
+            return new Finding("import.missingRecording", $"The recording {file.Url} is missing.");
+        return file.IsPicture()
+            ? new Finding("import.missingPicture", $"The picture {file.Url} is missing.")
+            : new Finding("import.missingDocument", $"The document {file.Url} is missing.");
     }
 
     private static partial class Log

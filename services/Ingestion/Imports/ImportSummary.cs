@@ -1,4 +1,3 @@
-using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives;
 
@@ -12,7 +11,7 @@ internal sealed class ImportSummary
     private const int MaxDoubts = 100;
 
     private readonly Dictionary<string, ImportDoubt> doubts = [];
-    private readonly Dictionary<string, (int Posts, string Title)> routine = [];
+    private readonly Dictionary<Finding, (int Posts, string Title)> routine = [];
 
     // Ghost lists no sections: they come from the posts' first tags.
     private readonly HashSet<string> sections = [];
@@ -43,7 +42,7 @@ internal sealed class ImportSummary
         foreach (var post in batch.Posts)
         {
             var title = post.Article.Headline;
-            foreach (var text in post.RoutineNotes)
+            foreach (var text in post.RoutineNotes?.Select(Finding.Quote) ?? post.RoutineFindings)
                 routine[text] = routine.TryGetValue(text, out var known) ? (known.Posts + 1, known.Title) : (1, title);
             foreach (
                 var (name, sample) in post.UnknownNames.ExceptBy(
@@ -72,10 +71,10 @@ internal sealed class ImportSummary
                     : new(
                         ImportNote.Changed,
                         null,
-                        string.Create(
-                            CultureInfo.InvariantCulture,
-                            $"{note.Value.Posts:N0} posts, such as “{note.Value.Title}”: {note.Key}"
-                        )
+                        new Finding(
+                            "import.manyPosts",
+                            $"{note.Value.Posts:N0} posts, such as “{note.Value.Title}”:"
+                        ).Then(note.Key)
                     )
             ),
         ];

@@ -12,7 +12,7 @@ internal sealed class ImportTally
     public int Skipped { get; set; }
     public List<ImportNote> Notes { get; } = [];
 
-    public void Skip(ImportPost post, string reason)
+    public void Skip(ImportPost post, Finding reason)
     {
         Skipped++;
         Notes.Add(new(ImportNote.Skipped, post.Article.Headline, reason));
@@ -21,18 +21,20 @@ internal sealed class ImportTally
     /// <summary>Reports a known draft or page of which the site now has more media files.</summary>
     public void NoteLateMedia(ImportPost post)
     {
-        const string Text =
+        var text = new Finding(
+            "import.lateMedia",
             "Media that it lacked have arrived. They are added only if it is unchanged since its import. "
-            + "Check it, and add any missing ones from the media library.";
-        Notes.Add(new(ImportNote.Changed, post.Article.Headline, Text));
+                + "Check it, and add any missing ones from the media library."
+        );
+        Notes.Add(new(ImportNote.Changed, post.Article.Headline, text));
     }
 
     /// <summary>Sends a post to review that the dry run has counted as published or scheduled.</summary>
-    public ImportPost Hold(ImportPost post, string reason)
+    public ImportPost Hold(ImportPost post, Finding reason)
     {
         held.Add(post);
         Notes.Add(new(ImportNote.Review, post.Article.Headline, reason));
-        return post with { Target = ImportTarget.Review, Reason = reason };
+        return post with { Target = ImportTarget.Review, Reason = reason.ToString() };
     }
 
     public ImportCounts AddTo(ImportCounts counts) =>

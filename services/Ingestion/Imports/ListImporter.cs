@@ -73,7 +73,7 @@ internal sealed class ListImporter(
         var known = new List<(string Title, string Url)>();
         foreach (var (post, result) in posts.Zip(results))
             if (!result.Ok)
-                tally.Notes.Add(new(ImportNote.Lost, post.Article.Headline, result.Problem.Detail));
+                tally.Notes.Add(new(ImportNote.Lost, post.Article.Headline, ImportNote.Reject(result.Problem)));
             else if (post.MissingMedia < post.Place?.MissingMedia)
             {
                 tally.Skipped++;
@@ -87,8 +87,9 @@ internal sealed class ListImporter(
                 tally.Added++;
                 tally.Notes.AddRange(
                     result
-                        .Value.Changes.Prepend(post.Place?.Notice)
-                        .OfType<string>()
+                        .Value.Changes.Select(ImportNote.Adjust)
+                        .Prepend(post.Place?.DescribeMove())
+                        .OfType<Finding>()
                         .Select(text => new ImportNote(ImportNote.Changed, post.Article.Headline, text))
                 );
             }
@@ -99,7 +100,10 @@ internal sealed class ListImporter(
                 .Select(group => new ImportNote(
                     ImportNote.Skipped,
                     group is [var only] ? only.Title : null,
-                    $"This site has or had a page at {string.Join(", ", group.Select(page => page.Url))}."
+                    new Finding(
+                        "import.knownPages",
+                        $"This site has or had a page at {string.Join(", ", group.Select(page => page.Url))}."
+                    )
                 ))
         );
     }

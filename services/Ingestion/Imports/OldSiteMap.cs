@@ -98,7 +98,10 @@ internal sealed class OldSiteMap(
         return new(
             ImportNote.Changed,
             file.Url,
-            "Its post is not public or not in this file, so its old URL redirects only if a public post links to it."
+            new Finding(
+                "import.privateFile",
+                "Its post is not public or not in this file, so its old URL redirects only if a public post links to it."
+            )
         );
     }
 
@@ -174,8 +177,11 @@ internal sealed class OldSiteMap(
             ? new(
                 ImportNote.Lost,
                 url,
-                "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM, MP3, CSV and TXT files, PDFs and office documents move. "
-                    + "With ffmpeg, so does any recording that a post plays. Links to this file are not changed."
+                new Finding(
+                    "import.fileType",
+                    "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM, MP3, CSV and TXT files, PDFs and office documents move. "
+                        + "With ffmpeg, so does any recording that a post plays. Links to this file are not changed."
+                )
             )
             : null;
 

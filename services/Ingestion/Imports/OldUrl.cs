@@ -43,8 +43,12 @@ internal sealed record OldUrl(string Url, string? Title)
             return new(
                 ImportNote.Url,
                 Title,
-                $"The old URL {Url} leads "
-                    + $"nowhere{(ListPath is null ? "" : ", because no published article is in this list")}."
+                ListPath is null
+                    ? new Finding("import.deadUrl", $"The old URL {Url} leads nowhere.")
+                    : new Finding(
+                        "import.emptyList",
+                        $"The old URL {Url} leads nowhere, because no published article is in this list."
+                    )
             );
         var reached = FormerUrl.ToKey(target.Location);
         // Editors may have moved a known page anywhere, unless it is still at its key.
@@ -60,8 +64,11 @@ internal sealed record OldUrl(string Url, string? Title)
             : new(
                 ImportNote.Url,
                 Title,
-                $"The old URL {Url} shows something else. "
-                    + "If that is a section, page or redirect, rename it to free the URL."
+                new Finding(
+                    "import.takenUrl",
+                    $"The old URL {Url} shows something else. "
+                        + $"If that is a section, page or redirect, rename it to free the URL."
+                )
             );
     }
 }

@@ -16,7 +16,10 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
     private static readonly ImportNote Unchecked = new(
         ImportNote.Url,
         null,
-        "Old URLs could not be checked, because Rendering was not responding. Import the file again to check them."
+        new Finding(
+            "import.urlsUnchecked",
+            "Old URLs could not be checked, because Rendering was not responding. Import the file again to check them."
+        )
     );
 
     // Rendering learns of new redirects a moment later. These retries are for the whole job.
@@ -60,7 +63,10 @@ internal sealed class OldUrlChecker(RenderingProbe rendering, ListImporter lists
                     new(
                         ImportNote.Url,
                         url.Title,
-                        $"The old URL {url.Url} is also that of {now.Location}, and no longer leads there."
+                        new Finding(
+                            "import.sharedUrl",
+                            $"The old URL {url.Url} is also that of {now.Location}, and no longer leads there."
+                        )
                     )
                 );
             return forecast.Find(url, now);

@@ -8,7 +8,10 @@ namespace Broadsheet.Ingestion.Imports;
 /// <summary>Writes the notes about the parts of one job's media files that readers do not get.</summary>
 internal sealed class OmissionReporter(MediaCatalog catalog, MediaClient storage, TimeProvider time)
 {
-    private const string Unfinished = "It is not converted yet. The media library will list anything that is left out.";
+    private static readonly Finding Unfinished = new Finding(
+        "import.converting",
+        "It is not converted yet. The media library will list anything that is left out."
+    );
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
@@ -28,13 +31,22 @@ internal sealed class OmissionReporter(MediaCatalog catalog, MediaClient storage
             var status = Array.Find(statuses, one => one.Id == id);
             var omissions = status?.Omissions ?? (await catalog.FindAsync(id, cancellation))?.Omissions;
             if (omissions is [_, ..])
-                Add(ImportNote.Lost, string.Join(' ', omissions.Select(one => one.Description).Distinct()));
+                Add(
+                    ImportNote.Lost,
+                    new Finding("import.omitted", "").Then(
+                        string.Join(' ', omissions.Select(one => one.Description).Distinct())
+                    )
+                );
             if (IsAwaited(status))
                 Add(ImportNote.Changed, Unfinished);
             else if (status?.Conversion?.Problem is { } problem)
-                Add(status.Playback?.IsReady == true ? ImportNote.Changed : ImportNote.Missing, problem);
+                Add(
+                    status.Playback?.IsReady == true ? ImportNote.Changed : ImportNote.Missing,
+                    new Finding("import.unconverted", "").Then(problem)
+                );
 
-            void Add(string kind, string text) => notes.Add(new(kind, file.UsedBy, $"{file.Url}: {text}"));
+            void Add(string kind, Finding text) =>
+                notes.Add(new(kind, file.UsedBy, new Finding("import.file", $"{file.Url}:").Then(text)));
         }
         return notes;
     }

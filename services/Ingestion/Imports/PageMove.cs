@@ -17,7 +17,15 @@ internal sealed record PageMove(string Id, string From, string To, string? Heir)
 
     public ImportNote ToNote()
     {
-        var change = IsRenamed ? $"/{From} no longer redirects to /{To}" : $"The page at /{From} moves to /{To}";
-        return new(ImportNote.Changed, null, $"{change}, because /{From} was another item's URL.");
+        var change = IsRenamed
+            ? new Finding(
+                "import.redirectDropped",
+                $"/{From} no longer redirects to /{To}, because /{From} was another item's URL."
+            )
+            : new Finding(
+                "import.pageDisplaced",
+                $"The page at /{From} moves to /{To}, because /{From} was another item's URL."
+            );
+        return new(ImportNote.Changed, null, change);
     }
 }

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Ingestion.Imports;
 
 /// <summary>The place of an imported page on this site.</summary>
@@ -8,6 +10,9 @@ namespace Broadsheet.Ingestion.Imports;
 /// <param name="Notice">The reason why it is not at its old path; null if it is.</param>
 internal sealed record PagePlace(string Key, bool IsKnown, string? Notice = null)
 {
+    /// <summary>The notice for the report, whose code says in all languages where the page is.</summary>
+    public Finding? DescribeMove() => Notice is null ? null : new Finding("import.pageMoved", Notice, [Key]);
+
     /// <summary>Whether it is known, and readers get it at its key now.</summary>
     public bool IsLive { get; init; }
 

@@ -20,7 +20,10 @@ internal sealed class PostConverter(
 )
 {
     private const int MaxHeadline = 500;
-    private const string NewSlug = "The new URL spells the slug differently. The old URL redirects.";
+    private static readonly Finding NewSlug = new Finding(
+        "import.newSlug",
+        "The new URL spells the slug differently. The old URL redirects."
+    );
 
     // Generous, because nobody can send the post again in another form.
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(20);
@@ -58,10 +61,10 @@ internal sealed class PostConverter(
         posts[0] = posts[0] with
         {
             Notes = notes,
-            RoutineNotes =
+            RoutineFindings =
             [
-                .. isRoutine[true].Select(note => note.Text),
-                .. renamed > 0 ? [NewSlug] : Array.Empty<string>(),
+                .. isRoutine[true].Select(note => note.Finding),
+                .. renamed > 0 ? [NewSlug] : Array.Empty<Finding>(),
             ],
             UnknownNames = post.IfHarmless is null ? [] : post.UnknownNames,
             IfHarmless = post.IfHarmless is { } open ? Convert(open, []) : [],
@@ -70,14 +73,20 @@ internal sealed class PostConverter(
     }
 
     public static ImportNote ToNote(ArchiveNote note, string? title) =>
-        new(note.IsLoss ? ImportNote.Lost : ImportNote.Changed, title, note.Text);
+        new(note.IsLoss ? ImportNote.Lost : ImportNote.Changed, title, note.Finding);
 
     private IEnumerable<ImportPost> ListParts(ArchivePost post, List<ImportNote> notes)
     {
         var (id, title) = (GetId(post), PlainText.ToLine(post.Draft.Headline, MaxHeadline));
         if (post.IsPage && order.IsArticlesOnly)
         {
-            notes.Add(new(ImportNote.Lost, title, "Importing a page needs a key with the scope operate."));
+            notes.Add(
+                new(
+                    ImportNote.Lost,
+                    title,
+                    new Finding("import.pageScope", "Importing a page needs a key with the scope operate.")
+                )
+            );
             yield break;
         }
         var draft = post.Draft with
@@ -88,10 +97,22 @@ internal sealed class PostConverter(
             FormerUrls = post.OldUrls,
         };
         if (title != PlainText.ToLine(post.Draft.Headline))
-            notes.Add(new(ImportNote.Changed, title, $"The headline was cut to {MaxHeadline} characters."));
+            notes.Add(
+                new(
+                    ImportNote.Changed,
+                    title,
+                    new Finding("import.cutHeadline", $"The headline was cut to {MaxHeadline} characters.")
+                )
+            );
         var (target, reason) = ChooseTarget(post, draft);
         if (target == ImportTarget.Draft && draft.Embargo is { } time)
-            notes.Add(new(ImportNote.Changed, title, $"A draft has no date. Give {time:u} when you publish it."));
+            notes.Add(
+                new(
+                    ImportNote.Changed,
+                    title,
+                    new Finding("import.draftDate", $"A draft has no date. Give {time:u} when you publish it.")
+                )
+            );
         if (Clean(id, draft, target, reason, notes) is { } cleaned)
             yield return cleaned with
             {
@@ -102,11 +123,13 @@ internal sealed class PostConverter(
         if (post.WithheldHtml is null)
             yield break;
         var passages = draft with { Body = post.WithheldHtml, Pictures = [], Videos = [], Audio = [], FormerUrls = [] };
-        const string Withheld =
+        var why = new Finding(
+            "import.withheld",
             "These passages were for members or for mail only, or stood in the settings of a plugin. "
-            + "The post is imported without them.";
+                + "The post is imported without them."
+        );
         passages = passages with { Headline = PlainText.ToLine($"Withheld passages: {title}", MaxHeadline) };
-        if (Clean(DeriveId(id, "withheld"), passages, ImportTarget.Review, Withheld, notes) is { } withheld)
+        if (Clean(DeriveId(id, "withheld"), passages, ImportTarget.Review, why, notes) is { } withheld)
             yield return withheld;
     }
 
@@ -118,21 +141,31 @@ internal sealed class PostConverter(
         return ArticleNormalizer.IsComing(draft.FirstPublished, now) ? draft.FirstPublished : null;
     }
 
-    private (ImportTarget Target, string? Reason) ChooseTarget(ArchivePost post, ArticleDraft draft)
+    private (ImportTarget Target, Finding? Reason) ChooseTarget(ArchivePost post, ArticleDraft draft)
     {
         var isOpen = post.State is ArchiveState.Published or ArchiveState.Scheduled && draft.Doubts.Count == 0;
-        var reason = post.Reason
-            ?? (isOpen ? null : string.Join(' ', draft.Doubts.DefaultIfEmpty("It is not public.")));
+        var reason = post.Cause;
+        if (reason is null && !isOpen)
+            reason = Finding.Join(draft.Doubts.Select(Finding.Quote))
+                ?? new Finding("import.notPublic", "It is not public.");
+        if (post.IsPage && isOpen && draft.Embargo is null)
+            return (ImportTarget.Page, null);
         if (post.IsPage)
-            return isOpen && draft.Embargo is null
-                ? (ImportTarget.Page, null)
-                : (ImportTarget.UnpublishedPage, $"{reason ?? "It is scheduled."} The page is imported unpublished.");
+            return (
+                ImportTarget.UnpublishedPage,
+                (reason ?? new Finding("import.scheduled", "It is scheduled.")).Then(
+                    new Finding("import.unpublishedPage", "The page is imported unpublished.")
+                )
+            );
         return post.State switch
         {
             ArchiveState.Draft when takesDrafts => (ImportTarget.Draft, reason),
             ArchiveState.Trashed when takesDrafts => (ImportTarget.Bin, reason),
             _ when !isOpen => (ImportTarget.Review, reason),
-            _ when order.ReviewsAll => (ImportTarget.Review, "Everything from this sender is reviewed."),
+            _ when order.ReviewsAll => (
+                ImportTarget.Review,
+                new Finding("import.reviewAll", "Everything from this sender is reviewed.")
+            ),
             _ => (ImportTarget.Article, null),
         };
     }
@@ -141,7 +174,7 @@ internal sealed class PostConverter(
         string id,
         ArticleDraft draft,
         ImportTarget target,
-        string? reason,
+        Finding? reason,
         List<ImportNote> notes
     )
     {
@@ -157,7 +190,7 @@ internal sealed class PostConverter(
         var cleaned = ReadingBudget.Run(Budget, () => ArticleNormalizer.ToArticle(own, defaults, now, changes));
         if (!cleaned.Ok)
         {
-            notes.Add(new(ImportNote.Lost, draft.Headline, cleaned.Problem.Detail));
+            notes.Add(new(ImportNote.Lost, draft.Headline, ImportNote.Reject(cleaned.Problem)));
             return null;
         }
         // A picture or a standfirst alone is a post too, unless the rest was lost.
@@ -166,17 +199,24 @@ internal sealed class PostConverter(
             && cleaned.Value is { Body: "", Videos: [], Audio: [] } empty
             && (empty is { Pictures: [], Standfirst: null or "" } || notes.Exists(note => note.Kind == ImportNote.Lost))
         )
-            (target, reason) = (ImportTarget.Review, "It would be published without any text.");
+            (target, reason) = (
+                ImportTarget.Review,
+                new Finding("import.empty", "It would be published without any text.")
+            );
         var post = new ImportPost(cleaned.Value with { Id = id, Names = [] }, target)
         {
-            Reason = reason,
+            Reason = reason?.ToString(),
             IsUndated = ArticleNormalizer.HasAssumedTimes(own, now),
         };
         if (reason is not null && !post.IsDraft())
             notes.Add(new(ImportNote.Review, draft.Headline, reason));
         if (ArticleNormalizer.DescribeExcessMedia(own) is { } excess)
-            notes.Add(new(ImportNote.Lost, null, excess));
-        notes.AddRange(changes.Distinct().Select(change => new ImportNote(ImportNote.Changed, draft.Headline, change)));
+            notes.Add(new(ImportNote.Lost, null, new Finding("import.excessMedia", "").Then(excess)));
+        notes.AddRange(
+            changes
+                .Distinct()
+                .Select(change => new ImportNote(ImportNote.Changed, draft.Headline, ImportNote.Adjust(change)))
+        );
         return post;
     }
 }

@@ -50,7 +50,10 @@ internal sealed class PostImporter(
         {
             var (known, item) = (receipts.GetValueOrDefault(post.Article.Id), items.GetValueOrDefault(post.Article.Id));
             if (item?.Pending is { } held && !SectionLimit.Includes(job.Order.Sections, held.Article))
-                tally.Skip(post, "Its guid belongs to an item outside the sections of this key.");
+                tally.Skip(
+                    post,
+                    new Finding("import.otherSection", "Its guid belongs to an item outside the sections of this key.")
+                );
             else if (post.IsDraft() && known is null && item is null)
                 drafts.Add(post);
             else if (Decide(job, post, known, item, tally) is { } article)
@@ -110,11 +113,23 @@ internal sealed class PostImporter(
         else if (hash == knownHash && (isOpen || item is not null))
             tally.Skipped++;
         else if (known is null)
-            tally.Skip(post, "It was rejected in review here.");
+            tally.Skip(post, new Finding("import.rejectedHere", "It was rejected in review here."));
         else if (known.Version > knownVersion || known.PartOf is not null || item?.State == ReviewItem.Released)
-            tally.Skip(post, "It was edited, refiled, released or taken down here. This site's version stays.");
+            tally.Skip(
+                post,
+                new Finding(
+                    "import.editedHere",
+                    "It was edited, refiled, released or taken down here. This site's version stays."
+                )
+            );
         else if (!isOpen)
-            tally.Skip(post, "It is not public in this export, but this site has it as an article. Check that.");
+            tally.Skip(
+                post,
+                new Finding(
+                    "import.articleHere",
+                    "It is not public in this export, but this site has it as an article. Check that."
+                )
+            );
         else
         {
             tally.Updated++;

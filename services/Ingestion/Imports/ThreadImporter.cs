@@ -1,4 +1,3 @@
-using System.Globalization;
 using Broadsheet.Clients.Comments;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
@@ -17,13 +16,17 @@ internal sealed class ThreadImporter(
     TimeProvider time
 )
 {
-    private const string SwitchedOff =
+    private static readonly Finding SwitchedOff = new Finding(
+        "import.commentsOff",
         "Comments are switched off, so readers do not see the imported ones. "
-        + "Switch them on at /newsroom/comment-settings.";
+            + "Switch them on at /newsroom/comment-settings."
+    );
 
-    private const string Withdrawal =
+    private static readonly Finding Withdrawal = new Finding(
+        "import.commentsWithdrawn",
         "Some of its imported comments are now spam or deleted at the old site. They are rejected here, "
-        + "unless an editor has decided on them.";
+            + "unless an editor has decided on them."
+    );
 
     private CommentSettings Settings => CommentSettings.Record.Read(records);
 
@@ -115,7 +118,7 @@ internal sealed class ThreadImporter(
         if (batch.Rest is null)
             return counts;
         counts = counts.Add(batch.Rest);
-        notes.Add(new(ImportNote.Changed, null, counts.Summarize()));
+        notes.Add(new(ImportNote.Changed, null, new Finding("import.commentCounts", counts.Summarize())));
         if (!Settings.Enabled)
             notes.Add(new(ImportNote.Changed, null, SwitchedOff));
         return counts;
@@ -125,11 +128,18 @@ internal sealed class ThreadImporter(
     {
         var reason = thread switch
         {
-            { IsPage: true } => "Static pages have no comments here.",
-            { UrlKey: { } url } => $"No article has or had the URL {url}. Add a redirect to one, and import again.",
-            _ => "This site has no article for it.",
+            { IsPage: true } => new Finding("import.pageComments", "Static pages have no comments here."),
+            { UrlKey: { } url } => new Finding(
+                "import.unknownUrl",
+                $"No article has or had the URL {url}. Add a redirect to one, and import again."
+            ),
+            _ => new Finding("import.noArticle", "This site has no article for it."),
         };
-        var count = thread.Count.ToString("N0", CultureInfo.InvariantCulture);
-        return new(ImportNote.Lost, thread.Title, $"Its comments are not imported ({count}). {reason}");
+
+        return new(
+            ImportNote.Lost,
+            thread.Title,
+            new Finding("import.lostComments", $"Its comments are not imported ({thread.Count:N0}).").Then(reason)
+        );
     }
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Broadsheet.Contracts;
 
 /// <summary>A line of an import's report.</summary>
@@ -8,8 +10,15 @@ namespace Broadsheet.Contracts;
 /// Headline of the post, or name of the file or term; absent if it is about the whole export.
 /// </param>
 /// <param name="Text">The finding, in one or two sentences.</param>
+[method: JsonConstructor]
 public sealed record ImportNote(string Kind, string? Title, string Text)
 {
+    public ImportNote(string kind, string? title, Finding finding)
+        : this(kind, title, finding.ToString()) => Finding = finding;
+
+    /// <summary>The text with its codes; absent in a report of release 0.6 or earlier.</summary>
+    public Finding? Finding { get; init; }
+
     /// <summary>A text is not public in the export, but readers of this site get it.</summary>
     public const string Exposed = "exposed";
 
@@ -33,6 +42,12 @@ public sealed record ImportNote(string Kind, string? Title, string Text)
 
     /// <summary>All kinds, the most important first.</summary>
     public static readonly IReadOnlyList<string> Kinds = [Exposed, Url, Lost, Review, Missing, Changed, Skipped];
+
+    /// <summary>The finding about an item that the rules for all articles and pages reject.</summary>
+    public static Finding Reject(Problem problem) => new Finding("import.rejected", "").Then(problem.Detail);
+
+    /// <summary>The finding about a change that these rules have made.</summary>
+    public static Finding Adjust(string change) => new Finding("import.adjusted", "").Then(change);
 
     /// <summary>The note as a line of a text file.</summary>
     public string ToLine() => Title is null ? $"{Kind}: {Text}" : $"{Kind}: “{Title}”: {Text}";

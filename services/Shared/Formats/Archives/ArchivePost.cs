@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 
 namespace Broadsheet.Formats.Archives;
@@ -10,7 +11,10 @@ public sealed record ArchivePost : ArchiveEntry
     public required ArchiveState State { get; init; }
 
     /// <summary>A sentence that says why it is not public; null if it is published or scheduled.</summary>
-    public string? Reason { get; init; }
+    public string? Reason => Cause?.ToString();
+
+    /// <summary>The same with its codes.</summary>
+    public Finding? Cause { get; init; }
 
     /// <summary>
     /// The content, always with a headline. The body is HTML that is not yet sanitised. It has the whole text, unless

@@ -19,9 +19,12 @@ internal static partial class PostAssembler
     public static void Schedule(DateTimeOffset? time, DateTimeOffset? exported, PostReport report)
     {
         if (time is null)
-            report.Hold(ArchiveState.Draft, "It is scheduled, but has no date.");
+            report.Hold(ArchiveState.Draft, new Finding("import.undated", "It is scheduled, but has no date."));
         else if (exported - time > TimeSpan.FromDays(1))
-            report.Hold(ArchiveState.Review, "It missed its schedule at the old site, and was never published.");
+            report.Hold(
+                ArchiveState.Review,
+                new Finding("import.missedSchedule", "It missed its schedule at the old site, and was never published.")
+            );
         else
             report.Schedule();
     }
@@ -44,7 +47,10 @@ internal static partial class PostAssembler
         }
         catch (RegexMatchTimeoutException)
         {
-            report.Hold(ArchiveState.Review, "Its markup was too complex to check for closed text.");
+            report.Hold(
+                ArchiveState.Review,
+                new Finding("import.complex", "Its markup was too complex to check for closed text.")
+            );
             return draft;
         }
     }
@@ -61,19 +67,27 @@ internal static partial class PostAssembler
                 report.IsPublic && draft.RestrictedTo is null
                     ? PlainText.ToLine(start ?? draft.Standfirst, ShortHeadline)
                     : null;
-            report.Warn("no title", headline is null ? "It has no title." : "Its first words became its headline.");
+            report.Warn(
+                "no title",
+                headline is null
+                    ? new Finding("import.noTitle", "It has no title.")
+                    : new Finding("import.firstWords", "Its first words became its headline.")
+            );
         }
         else if (headline.Length > MaxHeadline)
         {
             draft = draft with { Body = HtmlCleaner.ToParagraph(headline) + draft.Body };
             headline = PlainText.Truncate(headline, ShortHeadline);
-            report.Warn("long title", "Its title is too long for a headline, and became the first paragraph.");
+            report.Warn(
+                "long title",
+                new Finding("import.longTitle", "Its title is too long for a headline, and became the first paragraph.")
+            );
         }
         return new ArchivePost
         {
             Id = id,
             State = report.State,
-            Reason = report.Reason,
+            Cause = report.Cause,
             WithheldHtml = report.WithheldHtml,
             Notes = report.Notes,
             UnknownNames = report.UnknownNames,
@@ -83,7 +97,7 @@ internal static partial class PostAssembler
                 Headline = headline ?? "Untitled",
                 Slug = draft.Slug?.Any(char.IsLetterOrDigit) == true ? draft.Slug : null,
                 Language = CorrectLanguage(draft.Language, $"{draft.Headline}\n{start}"),
-                Doubts = report.Reason is { } reason ? [reason] : [],
+                Doubts = report.Cause is { } cause ? [cause.ToString()] : [],
             },
         };
     }
@@ -148,14 +162,20 @@ internal static partial class PostAssembler
             )
                 report.Mention(
                     "scripts of posts",
-                    "A quoted post or a chart loads only after a click, without its script."
+                    new Finding(
+                        "import.embedScript",
+                        "A quoted post or a chart loads only after a click, without its script."
+                    )
                 );
             else
                 report.Lose(
                     "scripts and forms",
-                    tag[1] is 'f' or 'F' ? "A form in its text does not move."
-                        : url is null ? "A script in its text does not move."
-                        : $"A script from {url.Host} does not move. If it drew a chart, embed that by its URL."
+                    tag[1] is 'f' or 'F' ? new Finding("import.form", "A form in its text does not move.")
+                        : url is null ? new Finding("import.script", "A script in its text does not move.")
+                        : new Finding(
+                            "import.outsideScript",
+                            $"A script from {url.Host} does not move. If it drew a chart, embed that by its URL."
+                        )
                 );
             return tag;
         }

@@ -1,4 +1,5 @@
 using System.Text;
+using Broadsheet.Contracts;
 
 namespace Broadsheet.Formats.Archives;
 
@@ -9,7 +10,7 @@ internal sealed class PostReport
     private const int MaxReasons = 5;
     private const int SampleLength = 160;
 
-    private readonly List<string> reasons = [];
+    private readonly List<Finding> reasons = [];
     private readonly List<ArchiveNote> notes = [];
     private readonly StringBuilder withheld = new();
 
@@ -17,7 +18,7 @@ internal sealed class PostReport
 
     public bool IsPublic => State is ArchiveState.Published or ArchiveState.Scheduled;
 
-    public string? Reason => reasons.Count == 0 ? null : string.Join(' ', reasons);
+    public Finding? Cause => Finding.Join(reasons);
 
     public IReadOnlyList<ArchiveNote> Notes => notes;
 
@@ -36,7 +37,7 @@ internal sealed class PostReport
     public HashSet<long> MissingAttachments { get; } = [];
 
     /// <summary>Holds the post for review because of a name that an editor may declare harmless.</summary>
-    public void Doubt(string name, string? html, string reason)
+    public void Doubt(string name, string? html, Finding reason)
     {
         Hold(ArchiveState.Review, reason);
         if (UnknownNames.Count < MaxNotes && !UnknownNames.Exists(known => known.Name == name))
@@ -44,22 +45,27 @@ internal sealed class PostReport
     }
 
     /// <summary>Reports an attachment that the export lacks, and another of its files may have.</summary>
-    public void Miss(long attachment, string subject, string text)
+    public void Miss(long attachment, string subject, Finding text)
     {
         MissingAttachments.Add(attachment);
         Lose(
             subject,
-            text + " If the export has several files, import the one with the media and then this one again."
+            text.Then(
+                new Finding(
+                    "import.severalFiles",
+                    "If the export has several files, import the one with the media and then this one again."
+                )
+            )
         );
     }
 
     /// <summary>Notes something that needs no action.</summary>
-    public void Mention(string subject, string text) => Add(new ArchiveNote(subject, text) { IsRoutine = true });
+    public void Mention(string subject, Finding text) => Add(new ArchiveNote(subject, text) { IsRoutine = true });
 
     public void Schedule() => State = IsPublic ? ArchiveState.Scheduled : State;
 
     /// <summary>Keeps the post from readers. The first state stays, unless it is a mere doubt.</summary>
-    public void Hold(ArchiveState state, string reason)
+    public void Hold(ArchiveState state, Finding reason)
     {
         if (IsPublic || State == ArchiveState.Review)
             State = state;
@@ -67,12 +73,12 @@ internal sealed class PostReport
             reasons.Add(reason);
     }
 
-    public void Warn(string subject, string text) => Add(new ArchiveNote(subject, text));
+    public void Warn(string subject, Finding text) => Add(new ArchiveNote(subject, text));
 
-    public void Lose(string subject, string text) => Add(new ArchiveNote(subject, text, IsLoss: true));
+    public void Lose(string subject, Finding text) => Add(new ArchiveNote(subject, text, IsLoss: true));
 
     /// <summary>Keeps a passage for editors only.</summary>
-    public void Withhold(string html, string subject, string text)
+    public void Withhold(string html, string subject, Finding text)
     {
         withheld.Append(html).Append('\n');
         Warn(subject, text);
@@ -86,7 +92,11 @@ internal sealed class PostReport
                 text.Count(char.IsWhiteSpace) >= 5 || text.Count(letter => letter > '\u0E00') > 10
             )
         )
-            Withhold($"<div>{text}</div>", label, $"The text in the settings of the {label} was kept for editors.");
+            Withhold(
+                $"<div>{text}</div>",
+                label,
+                new Finding("import.settingText", $"The text in the settings of the {label} was kept for editors.")
+            );
     }
 
     private void Add(ArchiveNote note)

@@ -38,22 +38,28 @@ internal sealed partial class GhostArchive : Archive
         [
             .. index.LinkedPermalinks.Select(pattern => new ArchiveNote(
                 "routes",
-                $"Links between the posts have the form {pattern}, so such URLs redirect too. "
-                    + "If the site had other forms, upload the export with its routes.yaml."
+                new Finding(
+                    "import.linkPattern",
+                    $"Links between the posts have the form {pattern}, so such URLs redirect too. "
+                        + $"If the site had other forms, upload the export with its routes.yaml."
+                )
             )),
             .. options
                 .Routes.Singles.Where(route => route.FindSlug() is null && route.Path != "/")
                 .Select(route => new ArchiveNote(
                     "route " + route.Path,
-                    $"The route {PlainText.ToLine(route.Path, 200)} does not move, because a template of the "
-                        + "theme made it. Add a redirect for it.",
+                    new Finding(
+                        "import.route",
+                        $"The route {PlainText.ToLine(route.Path, 200)} does not move, because a template of the "
+                            + $"theme made it. Add a redirect for it."
+                    ),
                     IsLoss: true
                 )),
             .. index
                 .Skipped.OrderBy(rows => rows.Key, StringComparer.Ordinal)
                 .Select(rows => new ArchiveNote(
                     rows.Key,
-                    $"The site's {rows.Key} do not move ({rows.Value:N0}).",
+                    new Finding("import.table", $"The site's {rows.Key} do not move ({rows.Value:N0})."),
                     IsLoss: true
                 )),
         ];

@@ -51,14 +51,21 @@ internal static partial class GhostCards
                 var content = card.Groups["content"].Value;
                 if (ForVisitors().IsMatch(card.Groups["audience"].Value))
                     return content;
-                report.Withhold(content, "card for members", "A card for members was kept out of the public text.");
+                report.Withhold(
+                    content,
+                    "card for members",
+                    new Finding("import.memberCard", "A card for members was kept out of the public text.")
+                );
                 return "";
             });
         if (
             html.Contains("kg-gated-block", StringComparison.Ordinal)
             || html.Contains("data-gh-segment", StringComparison.Ordinal)
         )
-            report.Hold(ArchiveState.Review, "It has a card for members whose extent is unclear.");
+            report.Hold(
+                ArchiveState.Review,
+                new Finding("import.unclearCard", "It has a card for members whose extent is unclear.")
+            );
         return html;
     }
 
@@ -90,7 +97,7 @@ internal static partial class GhostCards
             case "file" when Find("a", "href") is { } url:
                 return WriteFile(url, FindText(".kg-file-card-title"), FindText(".kg-file-card-caption"));
             case "signup":
-                report.Lose("signup card", "Its signup form does not move.");
+                report.Lose("signup card", new Finding("import.signup", "Its signup form does not move."));
                 return "";
             default:
                 return null;

@@ -68,20 +68,28 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
         else if (status is not ("published" or "sent"))
             report.Hold(
                 ArchiveState.Draft,
-                status is null or "draft" ? "It is a draft." : $"Its status is “{PlainText.ToLine(status, 40)}”."
+                status is null or "draft"
+                    ? new Finding("import.draft", "It is a draft.")
+                    : new Finding("import.status", $"Its status is “{PlainText.ToLine(status, 40)}”.")
             );
         if (status == "sent" || meta.IsTrue("email_only") || post.IsTrue("email_only"))
-            report.Hold(ArchiveState.Restricted, "It is for mail recipients only.");
+            report.Hold(ArchiveState.Restricted, new Finding("import.mailOnly", "It is for mail recipients only."));
         if (post.Text("visibility") is { } visibility and not "public" && FindAccessLevels(post) is null)
             report.Hold(
                 ArchiveState.Restricted,
-                visibility == "members" ? "It is for members." : "It is for paying members."
+                visibility == "members"
+                    ? new Finding("import.members", "It is for members.")
+                    : new Finding("import.paid", "It is for paying members.")
             );
         if (
             index.FindSetting("is_private", "isPrivate") is "true" or "1"
             && !options.HarmlessNames.Contains("is_private")
         )
-            report.Doubt("is_private", null, "The whole site is behind a password (“is_private”).");
+            report.Doubt(
+                "is_private",
+                null,
+                new Finding("import.privateSite", "The whole site is behind a password (“is_private”).")
+            );
     }
 
     // Null unless the new site can restrict the post to the same readers.
@@ -114,9 +122,12 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
             draft = draft with { Pictures = [PostAssembler.ToPicture(picture, caption, null, alt)] };
         }
         if (post.IsTrue("featured") && !GhostIndex.IsPage(post))
-            report.Lose("featured", "It was featured. To keep it at the top, pin it under Fronts.");
+            report.Lose(
+                "featured",
+                new Finding("import.featured", "It was featured. To keep it at the top, pin it under Fronts.")
+            );
         if ((post.Text("codeinjection_head") ?? post.Text("codeinjection_foot")) is not null)
-            report.Lose("code injection", "Its code injection does not move.");
+            report.Lose("code injection", new Finding("import.codeInjection", "Its code injection does not move."));
         var canonical = index.Urls.Resolve(post.Text("canonical_url"));
         draft = draft with
         {
@@ -138,7 +149,7 @@ internal sealed class GhostPosts(GhostIndex index, ArchiveSite site, ArchiveOpti
         if (draft.RestrictedTo is not null)
         {
             html = html.Replace(GhostCards.PaywallCard, Paywall.Marker, StringComparison.Ordinal);
-            report.Mention("members", "It is for members. Other readers get its teaser.");
+            report.Mention("members", new Finding("import.teaser", "It is for members. Other readers get its teaser."));
         }
         return PostAssembler.ConvertBody(
             draft with

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Broadsheet.Contracts;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 
@@ -123,13 +124,16 @@ internal sealed class GhostSource(PostReport report)
         )
             report.Mention(
                 "greeting for mails",
-                $"A greeting for mail recipients is left out: {ArchiveHtml.ExtractStart(greeting, MaxGreeting)}"
+                new Finding(
+                    "import.greeting",
+                    $"A greeting for mail recipients is left out: {ArchiveHtml.ExtractStart(greeting, MaxGreeting)}"
+                )
             );
         else if (IsMailOnly(name, card))
             report.Withhold(
                 card.Text("html") ?? card.Text("textValue") ?? Wrap("pre", Escape(card.ToString())),
                 "card for mails",
-                "A card for mail recipients was kept out of the public text."
+                new Finding("import.mailCard", "A card for mail recipients was kept out of the public text.")
             );
         else if (
             card.Get("visibility").Get("web") is { ValueKind: JsonValueKind.Object } web
@@ -175,7 +179,10 @@ internal sealed class GhostSource(PostReport report)
 
     private string WriteMarkdown(string markdown)
     {
-        report.Hold(ArchiveState.Review, "The export has no HTML for its Markdown, which is kept as written.");
+        report.Hold(
+            ArchiveState.Review,
+            new Finding("import.markdown", "The export has no HTML for its Markdown, which is kept as written.")
+        );
         return HtmlCleaner.TextToHtml(markdown);
     }
 
@@ -183,7 +190,10 @@ internal sealed class GhostSource(PostReport report)
     {
         report.Hold(
             ArchiveState.Review,
-            $"{what} has no HTML in the export and cannot be converted. Its source is kept."
+            new Finding(
+                "import.unconvertible",
+                $"{what} has no HTML in the export and cannot be converted. Its source is kept."
+            )
         );
         return Wrap("pre", Escape(source));
     }

@@ -54,7 +54,10 @@ internal sealed partial class BlockConverter(
                 && json.TrimEnd('/').Length > 0
                 && WordPressAccess.SuggestsGuard(json)
             )
-                report.Hold(ArchiveState.Review, $"The settings of the block “{name}” cannot be read.");
+                report.Hold(
+                    ArchiveState.Review,
+                    new Finding("import.unreadableBlock", $"The settings of the block “{name}” cannot be read.")
+                );
             if (json.EndsWith('/'))
             {
                 var text = name.StartsWith(Divi, StringComparison.Ordinal) ? BuilderTexts.FromDivi(settings) : "";
@@ -172,7 +175,7 @@ internal sealed partial class BlockConverter(
                 ? ShortcodeLinks.Write(address)
                 : "";
         if (link.Length > 0)
-            report.Warn($"block {name}", $"The block “{name}” became a link.");
+            report.Warn($"block {name}", new Finding("import.blockLink", $"The block “{name}” became a link."));
         else if (name is not ("footnotes" or "more" or "nextpage" or "spacer" or "separator" or "paragraph"))
             ReportLoss(name);
         report.WithholdProse(ListTexts(settings), $"block {name}");
@@ -188,20 +191,35 @@ internal sealed partial class BlockConverter(
         };
 
     private void ReportLoss(string name) =>
-        report.Lose($"block {name}", $"The block “{name}” is made by WordPress on each request, and is not shown.");
+        report.Lose(
+            $"block {name}",
+            new Finding(
+                "import.dynamicBlock",
+                $"The block “{name}” is made by WordPress on each request, and is not shown."
+            )
+        );
 
     private string WriteReusable(long id, JsonElement overrides)
     {
         if (findReusable(id) is not { } block)
-            report.Lose("missing reusable block", $"The export lacks the reusable block {id}.");
+            report.Lose(
+                "missing reusable block",
+                new Finding("import.missingBlock", $"The export lacks the reusable block {id}.")
+            );
         else if (!block.IsPublished)
             report.Withhold(
                 block.Element.Find("content:encoded") ?? "",
                 "unpublished reusable block",
-                $"The reusable block {id} is not published, and was kept out of the text."
+                new Finding(
+                    "import.unpublishedBlock",
+                    $"The reusable block {id} is not published, and was kept out of the text."
+                )
             );
         else if (++expanded > MaxReusable || !expanding.Add(id))
-            report.Lose("repeated reusable block", $"The reusable block {id} contains itself, or is used too often.");
+            report.Lose(
+                "repeated reusable block",
+                new Finding("import.repeatedBlock", $"The reusable block {id} contains itself, or is used too often.")
+            );
         else
         {
             var html = ConvertBlocks(block.Element.Find("content:encoded") ?? "", overrides);

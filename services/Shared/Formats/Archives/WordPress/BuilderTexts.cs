@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Broadsheet.Contracts;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 
@@ -74,7 +75,11 @@ internal static class BuilderTexts
         if (node.ValueKind != JsonValueKind.Object)
             return string.Concat(node.Items().Select(item => FromElementor(item, access, report)));
         if (Screens.All(screen => node.Text("hide_" + screen) is { Length: > 0 }))
-            report.Doubt("hide_desktop", null, "Elementor hides a part of it on all screens.");
+            report.Doubt(
+                "hide_desktop",
+                null,
+                new Finding("import.elementorHides", "Elementor hides a part of it on all screens.")
+            );
         var html = new StringBuilder();
         foreach (var (name, value) in node.EnumerateObject().Select(setting => (setting.Name, setting.Value)))
         {
@@ -82,7 +87,14 @@ internal static class BuilderTexts
                 value.ValueKind != JsonValueKind.Object
                 && access.IsHidingSetting(name, value.Text() ?? value.ToString())
             )
-                report.Doubt(name, null, $"The setting “{PlainText.ToLine(name, 80)}” of Elementor may hide text.");
+                report.Doubt(
+                    name,
+                    null,
+                    new Finding(
+                        "import.elementorSetting",
+                        $"The setting “{PlainText.ToLine(name, 80)}” of Elementor may hide text."
+                    )
+                );
             if (name == "widgetType" && value.Text() is { } widget)
                 access.Judge(widget, $"widget “{PlainText.ToLine(widget, 80)}”", false, null, report);
             else if (
@@ -139,8 +151,11 @@ internal static class BuilderTexts
         )
             report.Lose(
                 label,
-                $"The setting “{PlainText.ToLine(setting, 80)}” of the {label} is not shown: "
-                    + $"{PlainText.ToLine(value, MaxQuoted)}"
+                new Finding(
+                    "import.settingLost",
+                    $"The setting “{PlainText.ToLine(setting, 80)}” of the {label} is not shown: "
+                        + $"{PlainText.ToLine(value, MaxQuoted)}"
+                )
             );
     }
 }

@@ -79,7 +79,10 @@ internal sealed partial class MediaShortcodes(
                     report.Miss(
                         WxrElement.ParseNumber(id),
                         "missing attachment",
-                        $"The export lacks attachment {WxrElement.ParseNumber(id)}, which its text shows."
+                        new Finding(
+                            "import.missingAttachment",
+                            $"The export lacks attachment {WxrElement.ParseNumber(id)}, which its text shows."
+                        )
                     );
                 return found;
             })
@@ -119,7 +122,10 @@ internal sealed partial class MediaShortcodes(
                 .Take(limit)
         );
         if (html.Length == 0)
-            report.Lose("missing attachment", $"The export lacks the attachments of its [{code.Name}].");
+            report.Lose(
+                "missing attachment",
+                new Finding("import.missingAttachments", $"The export lacks the attachments of its [{code.Name}].")
+            );
         return html;
     }
 
@@ -130,7 +136,13 @@ internal sealed partial class MediaShortcodes(
         {
             if (++files > MaxFiles)
             {
-                report.Lose("large gallery", $"Only the first {MaxFiles:N0} files of its galleries are shown.");
+                report.Lose(
+                    "large gallery",
+                    new Finding(
+                        "import.largeGallery",
+                        $"Only the first {MaxFiles:N0} files of its galleries are shown."
+                    )
+                );
                 break;
             }
             var caption = PlainText.ToLine(file.Credit is null ? file.Caption : $"{file.Caption} ({file.Credit})");

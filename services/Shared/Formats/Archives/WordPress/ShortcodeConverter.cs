@@ -54,7 +54,7 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
             )
             {
                 // The fields within it are shortcodes of their own, and other words stay.
-                report.Lose("scripts and forms", "A form in its text does not move.");
+                report.Lose("scripts and forms", new Finding("import.form", "A form in its text does not move."));
                 if (code.Partner is { } closing)
                     endings[closing] = "";
             }
@@ -151,7 +151,10 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
             if (code.IsAlone(html) && char.IsAsciiLetterLower(code.Markup[1]) && code.Settings.Count <= 1)
                 report.Warn(
                     $"shortcode [{code.Name}]",
-                    $"{Describe(code)} stays as text. If it is a shortcode, remove it."
+                    new Finding(
+                        "import.bracketText",
+                        $"{Describe(code)} stays as text. If it is a shortcode, remove it."
+                    )
                 );
             return (code.Markup, "", code.End);
         }
@@ -186,9 +189,12 @@ internal sealed partial class ShortcodeConverter(MediaShortcodes media, WordPres
                 ? ShortcodeLinks.Write(url, before.Length > 0 ? null : PlainText.ToLine(code.Find("title")))
                 : "";
         if (link.Length > 0)
-            report.Warn(label, $"The {label} became a link.");
+            report.Warn(label, new Finding("import.link", $"The {label} became a link."));
         else if (before + after is "" && !Spacing().IsMatch(code.Name))
-            report.Lose(label, $"The shortcode {Describe(code)} has no equivalent, and is not shown.");
+            report.Lose(
+                label,
+                new Finding("import.shortcode", $"The shortcode {Describe(code)} has no equivalent, and is not shown.")
+            );
         if (before + after is "")
             report.WithholdProse(code.Settings.Select(one => one.Value), label);
         return (before + after + link, "", code.End);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Broadsheet.Contracts;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 
@@ -18,7 +19,10 @@ internal sealed class TablePressTables(WordPressIndex index, PostReport report)
         {
             report.Lose(
                 "missing table",
-                $"Its table {PlainText.ToLine(id, 40)} is not in the export, or it has over {MaxTables} tables."
+                new Finding(
+                    "import.missingTable",
+                    $"Its table {PlainText.ToLine(id, 40)} is not in the export, or it has over {MaxTables} tables."
+                )
             );
             return "";
         }
@@ -31,7 +35,10 @@ internal sealed class TablePressTables(WordPressIndex index, PostReport report)
             .Select(row => ListVisible(row, "columns").Select(cell => cell.Text() ?? "").ToList())
             .ToList();
         if (rows.SelectMany(row => row).Any(cell => cell is ['=', _, ..]))
-            report.Warn("table with formulas", "A table shows formulas in place of their results.");
+            report.Warn(
+                "table with formulas",
+                new Finding("import.formulas", "A table shows formulas in place of their results.")
+            );
         var hasHead = options.Text("table_head") is not ("false" or "0");
         var caption = options.IsTrue("print_name")
             ? $"<caption>{HtmlCleaner.Escape(table.Element.FindLine("title") ?? "")}</caption>"

@@ -57,11 +57,23 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
     )
     {
         if (WordPressPlugins.Guards.IsMatch(name))
-            WordPressPaywall.AddGuard(report, name, $"The {label} keeps text from the public.");
+            WordPressPaywall.AddGuard(
+                report,
+                name,
+                new Finding("import.guard", $"The {label} keeps text from the public.")
+            );
         else if (setting is not null)
-            report.Doubt(setting, sample, $"The setting “{Cut(setting)}” of the {label} may hide text.");
+            report.Doubt(
+                setting,
+                sample,
+                new Finding("import.hidingSetting", $"The setting “{Cut(setting)}” of the {label} may hide text.")
+            );
         else if ((isUnknownWrapper || SuggestsGuard(name)) && !IsHarmless(name))
-            report.Doubt(name, sample, $"The unknown {label} may keep text from the public.");
+            report.Doubt(
+                name,
+                sample,
+                new Finding("import.unknownGuard", $"The unknown {label} may keep text from the public.")
+            );
         else
             return false;
         return true;
@@ -75,12 +87,27 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
             if (WordPressPlugins.GuardFields.IsMatch(key))
             {
                 if (post.ListValues(key).Any(value => !IsOff(value) && !OpenValue().IsMatch(value)))
-                    WordPressPaywall.AddGuard(report, key, $"The custom field “{key}” limits it to members.");
+                    WordPressPaywall.AddGuard(
+                        report,
+                        key,
+                        new Finding("import.guardField", $"The custom field “{key}” limits it to members.")
+                    );
             }
             else if (!IsHarmless(key) && IsAccessName(key) && post.ListValues(key).Any(value => IsClosed(key, value)))
-                report.Doubt(key, null, $"The custom field “{Cut(key)}” may limit who reads it.");
+                report.Doubt(
+                    key,
+                    null,
+                    new Finding("import.doubtfulField", $"The custom field “{Cut(key)}” may limit who reads it.")
+                );
             else if (!IsHarmless(key) && post.ListValues(key).Any(HasClosedOption))
-                report.Doubt(key, null, $"An option in the custom field “{Cut(key)}” may limit who reads it.");
+                report.Doubt(
+                    key,
+                    null,
+                    new Finding(
+                        "import.doubtfulOption",
+                        $"An option in the custom field “{Cut(key)}” may limit who reads it."
+                    )
+                );
         }
         foreach (var (taxonomy, slug, _) in post.Terms)
             if (
@@ -92,7 +119,14 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
                     || (taxonomy is not ("category" or "post_tag") && IsClosed(taxonomy, slug))
                 )
             )
-                report.Doubt(slug, null, $"The term “{Cut(slug)}” ({Cut(taxonomy)}) may limit who reads it.");
+                report.Doubt(
+                    slug,
+                    null,
+                    new Finding(
+                        "import.doubtfulTerm",
+                        $"The term “{Cut(slug)}” ({Cut(taxonomy)}) may limit who reads it."
+                    )
+                );
     }
 
     /// <summary>Judges comments and classes, by which themes and plugins also mark closed text.</summary>
@@ -102,7 +136,11 @@ internal sealed partial class WordPressAccess(IEnumerable<string> harmlessNames)
             return;
         foreach (Match mark in ClosingMark().Matches(html))
             if (mark.Groups["name"].Value is var name && !IsHarmless(name))
-                report.Doubt(name, null, $"The mark “{name}” in its HTML may keep text from the public.");
+                report.Doubt(
+                    name,
+                    null,
+                    new Finding("import.doubtfulMark", $"The mark “{name}” in its HTML may keep text from the public.")
+                );
     }
 
     // Themes keep all options of a post in one field, as PHP serialises them.

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Archives.Comments;
 using Broadsheet.Formats.Text;
 using Broadsheet.Text;
@@ -94,25 +95,42 @@ internal sealed class WordPressArchive : Archive
         if (index.Comments > 0 && !options.ReadsComments)
             yield return new(
                 "comments",
-                $"Comments are not imported ({index.Comments:N0}). To bring them, import the file again and choose "
-                    + "them under Comments in the form, with --comments, or with the API's parameter comments.",
+                new Finding(
+                    "import.comments",
+                    $"Comments are not imported ({index.Comments:N0}). To bring them, import the file again and choose "
+                        + $"them under Comments in the form, with --comments, or with the API's parameter comments."
+                ),
                 IsLoss: true
             );
         if (index.Menu.Count - Site.Navigation.Count is > 0 and var entries)
-            yield return new("menus", $"Entries of submenus and other menus do not move ({entries:N0}).", IsLoss: true);
+            yield return new(
+                "menus",
+                new Finding("import.menus", $"Entries of submenus and other menus do not move ({entries:N0})."),
+                IsLoss: true
+            );
         if (index.UnusedFields.Count > 0)
             yield return new(
                 "custom fields",
-                $"Custom fields do not move: {string.Join(", ", index.UnusedFields)}.",
+                new Finding(
+                    "import.customFields",
+                    $"Custom fields do not move: {string.Join(", ", index.UnusedFields)}."
+                ),
                 IsLoss: true
             );
         if (index.UnusedHiddenFields.Count > 0)
             yield return new(
                 "fields of plugins",
-                $"Fields of plugins and themes do not move: {string.Join(", ", index.UnusedHiddenFields)}.",
+                new Finding(
+                    "import.pluginFields",
+                    $"Fields of plugins and themes do not move: {string.Join(", ", index.UnusedHiddenFields)}."
+                ),
                 IsLoss: true
             );
         foreach (var (type, count) in index.Skipped)
-            yield return new($"type {type}", $"Items of the type “{type}” do not move ({count:N0}).", IsLoss: true);
+            yield return new(
+                $"type {type}",
+                new Finding("import.type", $"Items of the type “{type}” do not move ({count:N0})."),
+                IsLoss: true
+            );
     }
 }

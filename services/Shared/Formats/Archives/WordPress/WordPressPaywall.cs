@@ -11,7 +11,7 @@ internal static partial class WordPressPaywall
     private static readonly string[] PrivateGuards = ["private", "su_private", "mepr-hide", "_members_access_role"];
 
     /// <summary>Notes a guard that restricts the post, or else holds the post for this reason.</summary>
-    public static void AddGuard(PostReport report, string name, string reason)
+    public static void AddGuard(PostReport report, string name, Finding reason)
     {
         if (report.RestrictTo is null || PrivateGuards.Contains(name, StringComparer.OrdinalIgnoreCase))
             report.Hold(ArchiveState.Restricted, reason);
@@ -24,9 +24,12 @@ internal static partial class WordPressPaywall
     {
         if (report.Guards.Count == 0)
             return draft;
-        report.Mention("members", "It is for members. Other readers get its teaser.");
+        report.Mention("members", new Finding("import.teaser", "It is for members. Other readers get its teaser."));
         if (GuardMark().Matches(draft.Standfirst ?? "").Any(IsGuard))
-            report.Hold(ArchiveState.Restricted, "Its excerpt has text for members, and would be public.");
+            report.Hold(
+                ArchiveState.Restricted,
+                new Finding("import.closedExcerpt", "Its excerpt has text for members, and would be public.")
+            );
         var marks = GuardMark().Matches(draft.Body ?? "").Where(IsGuard).ToList();
         var teaserEnd = HasTeaser(marks, report.Guards) ? marks[0].Index : -1;
         return draft with

@@ -40,7 +40,13 @@ internal sealed class WordPressPosts(
         var published = FindTime(item, "wp:post_date", item.Element.Find("pubDate"));
         JudgeState(item, published, report);
         if (item.Element.FindNumber("wp:is_sticky") == 1)
-            report.Lose("sticky", "It stuck to the top of the home page. To keep it there, pin it under Fronts.");
+            report.Lose(
+                "sticky",
+                new Finding(
+                    "import.sticky",
+                    "It stuck to the top of the home page. To keep it there, pin it under Fronts."
+                )
+            );
         var link = WebAddress.Resolve(item.Element.Find("link"), site.Url);
         if (
             item is { Type: "page", IsPublished: true }
@@ -49,7 +55,10 @@ internal sealed class WordPressPosts(
         )
             report.Lose(
                 "front page",
-                "It was the front page. Here the home page shows the news, and this is an ordinary page."
+                new Finding(
+                    "import.frontPage",
+                    "It was the front page. Here the home page shows the news, and this is an ordinary page."
+                )
             );
         var guid = ChooseGuid(item, range, link, report);
         var (section, topics) = index.Terms.Classify(item);
@@ -108,7 +117,13 @@ internal sealed class WordPressPosts(
             return item.Id == 0 || (item.IsPublished && item.Type == "post") ? null : $"{link ?? home}#{item.Id}";
         if (index.OwnsGuid(guid, range))
             return guid;
-        report.Warn("shared guid", "It shares its guid with another post, and is imported as a post of its own.");
+        report.Warn(
+            "shared guid",
+            new Finding(
+                "import.sharedGuid",
+                "It shares its guid with another post, and is imported as a post of its own."
+            )
+        );
         return item.Id == 0 ? $"{guid}#{link}" : $"{guid}#{item.Id}";
     }
 
@@ -120,25 +135,41 @@ internal sealed class WordPressPosts(
         {
             var (state, reason) = item.Status switch
             {
-                "private" => (ArchiveState.Restricted, "It is private."),
-                "trash" => (ArchiveState.Trashed, "It is in the trash."),
-                "draft" or "auto-draft" => (ArchiveState.Draft, "It is a draft."),
-                null => (ArchiveState.Review, "The export does not say whether it is published."),
-                var other => (ArchiveState.Draft, $"Its status is “{PlainText.ToLine(other, 40)}”."),
+                "private" => (ArchiveState.Restricted, new Finding("import.private", "It is private.")),
+                "trash" => (ArchiveState.Trashed, new Finding("import.trashed", "It is in the trash.")),
+                "draft" or "auto-draft" => (ArchiveState.Draft, new Finding("import.draft", "It is a draft.")),
+                null => (
+                    ArchiveState.Review,
+                    new Finding("import.noStatus", "The export does not say whether it is published.")
+                ),
+                var other => (
+                    ArchiveState.Draft,
+                    new Finding("import.status", $"Its status is “{PlainText.ToLine(other, 40)}”.")
+                ),
             };
             report.Hold(state, reason);
         }
         if (item.HasPassword)
-            report.Hold(ArchiveState.Restricted, "It is protected by a password.");
+            report.Hold(ArchiveState.Restricted, new Finding("import.password", "It is protected by a password."));
         if (item.Type is not ("post" or "page") && !access.IsHarmless(item.Type))
             report.Doubt(
                 item.Type,
                 null,
-                $"The export does not say whether its post type “{PlainText.ToLine(item.Type, 40)}” is public."
+                new Finding(
+                    "import.postType",
+                    $"The export does not say whether its post type “{PlainText.ToLine(item.Type, 40)}” is public."
+                )
             );
         foreach (var rule in WordPressPlugins.AccessRules.Where(index.Skipped.ContainsKey))
             if (!access.IsHarmless(rule))
-                report.Doubt(rule, null, $"The site has membership rules (“{rule}”) that may close it.");
+                report.Doubt(
+                    rule,
+                    null,
+                    new Finding(
+                        "import.membershipRules",
+                        $"The site has membership rules (“{rule}”) that may close it."
+                    )
+                );
         access.JudgeMetadata(item, report);
     }
 
@@ -149,7 +180,10 @@ internal sealed class WordPressPosts(
         var shortcodes = new ShortcodeConverter(media, access, report);
         if (item.FindValue("_elementor_edit_mode") == "builder")
         {
-            report.Mention("page builder", "It was made with Elementor. Its text moves, its layout does not.");
+            report.Mention(
+                "page builder",
+                new Finding("import.elementor", "It was made with Elementor. Its text moves, its layout does not.")
+            );
             // Elementor keeps a plain copy as the post's content, but not always.
             if (
                 ArchiveHtml.ExtractStart(draft.Body ?? "", 1_000) is null
@@ -194,7 +228,11 @@ internal sealed class WordPressPosts(
             return [];
         if (index.Media.Find(id) is { } image)
             return [PostAssembler.ToPicture(image.Url, image.Caption, image.Credit, image.Alt)];
-        report.Miss(id, "missing featured image", $"The export lacks its featured image (attachment {id}).");
+        report.Miss(
+            id,
+            "missing featured image",
+            new Finding("import.missingLead", $"The export lacks its featured image (attachment {id}).")
+        );
         return [];
     }
 

@@ -60,7 +60,10 @@ internal static partial class WordPressSeo
             if (!isKnown)
                 report.Mention(
                     "search template",
-                    "A text for search engines is a plugin's template, so the headline or the standfirst is used."
+                    new Finding(
+                        "import.seoTemplate",
+                        "A text for search engines is a plugin's template, so the headline or the standfirst is used."
+                    )
                 );
             return isKnown ? PlainText.ToLine(text) : null;
         }
