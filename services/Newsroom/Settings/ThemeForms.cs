@@ -50,12 +50,24 @@ internal static class ThemeForms
 
         var theme = await api.Settings.UploadThemeAsync(zip.OpenReadStream());
         if (!theme.Ok)
-        {
-            var detail = $"{text["settings.rejected", zip.FileName]}\n{theme.Problem.Detail}";
-            return await SettingsRoutes.ShowUnsavedAsync(form, api, theme.Problem with { Detail = detail });
-        }
+            return await SettingsRoutes.ShowUnsavedAsync(form, api, Explain(theme.Problem, zip.FileName, text));
         await audit.RecordAsync(actor, "theme.uploaded", theme.Value.Manifest.Name, SettingsGroup.Design.Url);
         return await SettingsRoutes.ShowUnsavedAsync(form, api, uploadedTheme: theme.Value.Id);
+    }
+
+    // The checker's own lines name files and Liquid, and follow for the theme's designer.
+    private static Problem Explain(Problem problem, string file, UiText text)
+    {
+        List<string> lines = [text["settings.rejected", file]];
+        if (problem.Code is null or "theme.faulty")
+        {
+            var codes = $"{problem.Arguments?.GetValueOrDefault("effects")}".Split(' ');
+            lines.AddRange(codes.Select(code => text.Find("finding." + code)).OfType<string>());
+            lines.AddRange([text["problem.theme.faulty"], problem.Detail]);
+        }
+        else
+            lines.Add(text.Translate(problem).Detail);
+        return problem with { Detail = string.Join('\n', lines), Code = null };
     }
 
     private static async Task<IResult> DeleteAsync(

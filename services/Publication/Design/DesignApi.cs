@@ -124,8 +124,13 @@ internal static class DesignApi
         if (!report.Ok)
             return report.Problem.ToHttpResult();
         if (report.Value.Errors.Count > 0)
-            return new Problem(string.Join('\n', report.Value.Errors)).ToHttpResult();
-        var stored = await store.AddThemeAsync(package.Value, report.Value.Warnings, cancellation);
+            return new Problem(string.Join('\n', report.Value.Errors))
+                .WithCode(
+                    "theme.faulty",
+                    ("effects", string.Join(' ', report.Value.Effects?.Select(effect => effect.Code) ?? []))
+                )
+                .ToHttpResult();
+        var stored = await store.AddThemeAsync(package.Value, report.Value, cancellation);
         return stored.Ok
             ? TypedResults.Created($"/api/site/themes/{stored.Value.Id}/zip", stored.Value)
             : stored.Problem.ToHttpResult();

@@ -24,11 +24,16 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
     /// <summary>Stores a checked theme. The same files again give the same version.</summary>
     public async Task<Result<ThemeVersion>> AddThemeAsync(
         ThemePackage package,
-        IReadOnlyList<string> warnings,
+        ThemeReport report,
         CancellationToken cancellation
     )
     {
-        var version = package.Version with { UploadedAt = time.Now(), Warnings = warnings };
+        var version = package.Version with
+        {
+            UploadedAt = time.Now(),
+            Warnings = report.Warnings,
+            Effects = report.Effects,
+        };
         if ((await ListUploadsAsync(cancellation)).Count(other => other.Id != version.Id) >= MaxThemes)
             return new Problem(
                 $"A site keeps {MaxThemes} versions of themes. Delete some earlier ones first.",
@@ -38,7 +43,13 @@ internal sealed class DesignStore(SiteRecordStore records, TimeProvider time)
             await AddFileAsync(version.Files[file.Key], file.Value, stopping)
         );
         var stored = await AddAsync(SiteRecordKinds.Theme, version.Id, version, cancellation);
-        return stored.Then<ThemeVersion>(record => record.Read<ThemeVersion>()! with { Warnings = warnings });
+        return stored.Then<ThemeVersion>(record =>
+            record.Read<ThemeVersion>()! with
+            {
+                Warnings = report.Warnings,
+                Effects = report.Effects,
+            }
+        );
     }
 
     public async Task<Result<byte[]>> ZipThemeAsync(ThemeVersion version, CancellationToken cancellation)

@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Themes;
 
 /// <summary>A version of a theme, without the content of its files. It never changes.</summary>
@@ -11,6 +13,9 @@ public sealed record ThemeVersion(string Id, ThemeManifest Manifest, IReadOnlyDi
 
     /// <summary>The checker's doubts, one sentence each.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The effects of those doubts on a site, with codes; absent if release 0.6 or earlier checked it.</summary>
+    public IReadOnlyList<Finding>? Effects { get; init; }
 
     /// <summary>In the API's list: whether readers see this version.</summary>
     public bool? IsActive { get; init; }

@@ -34,7 +34,7 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
 
     private readonly Dictionary<(string File, string Name), HashSet<Type>> variables = [];
     private readonly HashSet<string> rendered = [.. Theme.BuiltIn.Templates.Keys, .. theme.CustomTemplates];
-    private readonly List<Finding> findings = [];
+    private readonly List<NameFault> findings = [];
     private TemplateFile file = null!;
     private int offset;
     private bool hasLearned;
@@ -284,5 +284,5 @@ internal sealed class NameChecker(Theme theme) : AstVisitor
             findings.Add(new(file, offset, message));
     }
 
-    private sealed record Finding(TemplateFile File, int Offset, string Message);
+    private sealed record NameFault(TemplateFile File, int Offset, string Message);
 }

@@ -79,25 +79,46 @@ internal sealed class PageChecker(SamplePage sample, string html)
                 + "here or in a partial. Show the card's label, or the kicker of a search hit.";
     }
 
-    public IEnumerable<string> ListWarnings()
+    public void AddWarnings(ThemeFindings findings)
     {
         if (!Has("html[lang][dir]"))
-            yield return $"{Layout}: write <html{{{{ page.lang }}}}>, for screen readers and right-to-left text.";
+            findings.AddWarnings(
+                ThemeEffects.Inaccessible,
+                $"{Layout}: write <html{{{{ page.lang }}}}>, for screen readers and right-to-left text."
+            );
         if (!Has("dialog.breaking"))
-            yield return $"{Layout}: without {{{{ page.breaking }}}} in the masthead, readers see no breaking news.";
+            findings.AddWarnings(
+                ThemeEffects.NoBreaking,
+                $"{Layout}: without {{{{ page.breaking }}}} in the masthead, readers see no breaking news."
+            );
         if (!Has("a[href^='/_account/me']"))
-            yield return $"{Layout}: without site.reader_links in the masthead, members cannot find their account.";
+            findings.AddWarnings(
+                ThemeEffects.NoAccount,
+                $"{Layout}: without site.reader_links in the masthead, members cannot find their account."
+            );
         if (!Has($"a[href='{SampleContent.ImprintUrl}']"))
-            yield return $"{Layout}: without site.footer_links, readers find no imprint or other legal page.";
+            findings.AddWarnings(
+                ThemeEffects.NoLegal,
+                $"{Layout}: without site.footer_links, readers find no imprint or other legal page."
+            );
         if (document.QuerySelectorAll("h1").Length != 1)
-            yield return $"{template}: the page should have exactly one h1.";
+            findings.AddWarnings(ThemeEffects.Inaccessible, $"{template}: the page should have exactly one h1.");
         if (sample.Page.Model is ArticleModel && !Has(".story .body, [data-story] .body"))
-            yield return $"{template}: give the article's element data-story, which pictures and players need.";
+            findings.AddWarnings(
+                ThemeEffects.Media,
+                $"{template}: give the article's element data-story, which pictures and players need."
+            );
         if (sample.Page.Model is HomeModel home && home.Top.Any(card => !Has($"main a[href='{card.Url}']")))
-            yield return $"{template}: it leaves out some of home.top, so editors cannot rely on their front.";
+            findings.AddWarnings(
+                ThemeEffects.Fronts,
+                $"{template}: it leaves out some of home.top, so editors cannot rely on their front."
+            );
         var blocks = (sample.Page.Model as HomeModel)?.Blocks ?? (sample.Page.Model as ListModel)?.Blocks ?? [];
         foreach (var block in blocks.Where(block => block.Cards is [var first, ..] && !Has($"a[href='{first.Url}']")))
-            yield return $"{template}: it leaves out the stories of a block with the layout {block.Layout}.";
+            findings.AddWarnings(
+                ThemeEffects.Fronts,
+                $"{template}: it leaves out the stories of a block with the layout {block.Layout}."
+            );
     }
 
     private static SafeHtml Mark(SafeHtml component, string name) =>

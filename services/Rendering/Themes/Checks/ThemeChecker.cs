@@ -37,29 +37,32 @@ public static class ThemeChecker
     internal static ThemeReport CheckFor(SiteOptions? site, ThemePackage package)
     {
         var markup = MarkupChecker.Check(package);
-        List<string> errors = [.. markup.Errors];
-        List<string> warnings = [.. package.Warnings, .. markup.Warnings, .. DarkColourChecker.ListWarnings(package)];
+        var findings = new ThemeFindings();
+        findings.AddErrors(ThemeEffects.Unsafe, markup.Errors);
+        findings.AddWarnings(ThemeEffects.Unused, package.Warnings);
+        findings.AddWarnings(ThemeEffects.Blocked, markup.Warnings);
+        findings.AddWarnings(ThemeEffects.Dark, DarkColourChecker.ListWarnings(package));
         try
         {
             var theme = new Theme(package.Version, package.Files) { TimeLimit = TimeLimit };
             var names = NameChecker.Check(theme);
-            errors.AddRange(names.Errors);
-            warnings.AddRange(names.Warnings);
+            findings.AddErrors(ThemeEffects.Broken, names.Errors);
+            findings.AddWarnings(ThemeEffects.Unused, names.Warnings);
             if (names.Errors is [])
             {
                 var main = ThemeSamples.ListMain(theme);
-                CheckMain(theme, main, errors, warnings);
-                if (errors is [])
-                    CheckVariants(theme, main, errors, warnings);
-                if (errors is [])
-                    CheckLanguages(theme, site, errors, warnings);
+                CheckMain(theme, main, findings);
+                if (!findings.HasErrors)
+                    CheckVariants(theme, main, findings);
+                if (!findings.HasErrors)
+                    CheckLanguages(theme, site, findings);
             }
         }
         catch (TemplateException exception)
         {
-            errors.Add(exception.Message);
+            findings.AddErrors(ThemeEffects.Broken, exception.Message);
         }
-        return new([.. errors.Distinct().Take(MaxFindings)], [.. warnings.Distinct().Take(MaxFindings)]);
+        return findings.ToReport();
     }
 
     /// <summary>
@@ -81,7 +84,7 @@ public static class ThemeChecker
         return new([], []);
     }
 
-    private static void CheckMain(Theme theme, List<SamplePage> samples, List<string> errors, List<string> warnings)
+    private static void CheckMain(Theme theme, List<SamplePage> samples, ThemeFindings findings)
     {
         var hasMenu = false;
         var hasSignup = false;
@@ -93,26 +96,35 @@ public static class ThemeChecker
             var page = Read(sample, theme with { OnMissingPart = missing.Add, OnOmittedPart = omitted.Add });
             // The parsed page gives the more exact message for the same fault.
             var found = page.ListErrors(Read(sample, Theme.BuiltIn)).ToList();
-            errors.AddRange(found is [] ? missing : found);
-            warnings.AddRange(found is [] ? omitted : []);
-            warnings.AddRange(page.ListWarnings());
+            findings.AddErrors(ThemeEffects.Misleading, found is [] ? missing : found);
+            findings.AddWarnings(ThemeEffects.Incomplete, found is [] ? omitted : []);
+            page.AddWarnings(findings);
             hasMenu |= page.HasMenu;
             hasSignup |= page.HasSignup;
         }
         if (!hasMenu)
-            warnings.Add("templates/layout.liquid: without site.menu, the menu links in the settings do nothing.");
+            findings.AddWarnings(
+                ThemeEffects.NoMenu,
+                "templates/layout.liquid: without site.menu, the menu links in the settings do nothing."
+            );
         if (!hasSignup)
-            warnings.Add("templates/layout.liquid: without {{ page.signup }}, no page offers the newsletters.");
+            findings.AddWarnings(
+                ThemeEffects.NoSignup,
+                "templates/layout.liquid: without {{ page.signup }}, no page offers the newsletters."
+            );
         foreach (var front in new[] { "home", "list" })
             if (theme.GetLayouts(front).Count == 0)
-                warnings.Add($"templates/{front}.liquid: without {front}.blocks, editors cannot add blocks here.");
+                findings.AddWarnings(
+                    ThemeEffects.Fronts,
+                    $"templates/{front}.liquid: without {front}.blocks, editors cannot add blocks here."
+                );
     }
 
-    private static void CheckVariants(Theme theme, List<SamplePage> main, List<string> errors, List<string> warnings)
+    private static void CheckVariants(Theme theme, List<SamplePage> main, ThemeFindings findings)
     {
         var kinds = ThemeSamples.ListKinds(theme, main);
-        Report(ListFaults(kinds, theme), "", errors, warnings);
-        if (errors is not [])
+        Report(ListFaults(kinds, theme), "", findings);
+        if (findings.HasErrors)
             return;
         var start = Stopwatch.GetTimestamp();
         var tried = 0;
@@ -122,36 +134,47 @@ public static class ThemeChecker
             tried++;
             if (tried > AlwaysTried && Stopwatch.GetElapsedTime(start) > TimeForOptions)
             {
-                warnings.Add($"{ThemeManifest.FileName}: there was no time to try all values, from {key} on.");
+                findings.AddWarnings(
+                    ThemeEffects.Untried,
+                    $"{ThemeManifest.FileName}: there was no time to try all values, from {key} on."
+                );
                 return;
             }
             var faults = ListFaults(main.Concat(kinds), theme with { TrialSettings = new() { [key] = value } });
-            Report(faults, $" The setting {key} was {value}.", errors, warnings);
+            Report(faults, $" The setting {key} was {value}.", findings);
         }
     }
 
     // A site may get an article in any language, but must not lose a theme over one that it has no edition for.
-    private static void CheckLanguages(Theme theme, SiteOptions? site, List<string> errors, List<string> warnings)
+    private static void CheckLanguages(Theme theme, SiteOptions? site, ThemeFindings findings)
     {
         var used = site is null ? null : ListLanguages(site);
         var known = UiStrings.Languages.Union(theme.Version.Manifest.Text.Keys.Where(SiteOptions.IsLanguageTag));
         foreach (var language in (used ?? []).Union(known.Take(MaxLanguages)))
         {
             var faults = ListFaults(SamplePages.ListIn(language, site ?? new()), theme);
-            Report(faults, "", used?.Contains(language) == false ? warnings : errors, warnings);
+            Report(faults, "", findings, isInUse: used?.Contains(language) != false);
         }
     }
 
     private static List<string> ListLanguages(SiteOptions site) =>
         [site.Language, .. site.Editions.Select(edition => edition.Language)];
 
-    private static void Report(List<SampleFault> faults, string cause, List<string> errors, List<string> warnings)
+    private static void Report(List<SampleFault> faults, string cause, ThemeFindings findings, bool isInUse = true)
     {
         foreach (var fault in faults)
-            if (fault.Kind == FaultKind.Misleads)
-                errors.Add(fault.Describe() + cause);
-            else if (!warnings.Exists(known => known.StartsWith(fault.Message.TrimEnd('.'), StringComparison.Ordinal)))
-                warnings.Add(fault.Describe() + cause);
+        {
+            var line = fault.Describe() + cause;
+            if (fault.Kind == FaultKind.Misleads && isInUse)
+                findings.AddErrors(ThemeEffects.Misleading, line);
+            else if (fault.Kind == FaultKind.Misleads)
+                findings.AddWarnings(ThemeEffects.Misleading, line);
+            else if (!findings.HasWarning(fault.Message.TrimEnd('.')))
+                findings.AddWarnings(
+                    fault.Kind == FaultKind.Fails ? ThemeEffects.Broken : ThemeEffects.Incomplete,
+                    line
+                );
+        }
     }
 
     private static IEnumerable<string> ListValues(ThemeSetting setting) =>
