@@ -33,7 +33,7 @@ public sealed class TextCatalogTests
     }
 
     [Theory]
-    [InlineData("ar", "لا مقالات|مقالة واحدة|مقالتان|# مقالات|# مقالةً|# مقالةً|# مقالة")]
+    [InlineData("ar", "لا مقالات|مقال واحد|مقالان|# مقالات|# مقالًا|# مقالًا|# مقال")]
     [InlineData("ru", "# статей|# статья|# статьи|# статьи|# статей|# статья|# статей")]
     [InlineData("fr-CA", "# article|# article|# articles|# articles|# articles|# articles|# articles")]
     public void Counts_get_the_form_of_their_language(string language, string forms)
