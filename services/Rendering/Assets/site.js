@@ -35,6 +35,7 @@
   const written = async (time, language) =>
     moment
       .replace('{date}', (await date(language, { dateStyle: 'long' })).format(time))
+      .replace(/^1 /, /^fr\b/.test(language) ? '1er ' : '1 ')
       .replace('{time}', await clock(time, language));
   const ago = async (age, language) => {
     const [unit, length] = units.find(([, length]) => age >= length) || units[3];

@@ -293,10 +293,26 @@ internal sealed class PublicationProfile
     /// <summary>Texts in the language, with times in the publication's zone; null if there are none.</summary>
     public UiStrings? FindStrings(string language)
     {
-        if (site.GetTexts().FindLanguage(TextSet.Readers, language) is not { } found)
+        if (strings.TryGetValue(language, out var known) && IsEditionLanguage(language))
+            return known;
+        var library = site.GetTexts();
+        if (library.FindLanguage(TextSet.Readers, language) is not { } found)
             return null;
-        return strings.GetOrAdd(found, _ => new(site.GetReaderTexts(found)) { Zone = Zone });
+        // A feed's en-US must not change the dates of an English edition from page to page.
+        var own = site
+            .Editions.Select(edition => edition.Language)
+            .Prepend(site.Language)
+            .Where(tag => library.FindLanguage(TextSet.Readers, tag) == found)
+            .ToList();
+        var tag = own.Find(one => one.Equals(language, StringComparison.OrdinalIgnoreCase))
+            ?? own.FirstOrDefault()
+            ?? language;
+        var catalog = site.GetReaderTexts(tag);
+        return strings.GetOrAdd(catalog.Language, _ => new(catalog) { Zone = Zone });
     }
+
+    private bool IsEditionLanguage(string language) =>
+        site.Language == language || site.Editions.Exists(edition => edition.Language == language);
 
     /// <summary>Weight of a source, from -5 to 5.</summary>
     public int WeightOf(string source) => site.Sources.GetValueOrDefault(source);

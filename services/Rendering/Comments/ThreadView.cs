@@ -91,7 +91,7 @@ internal sealed class ThreadView(PageContext context, Article article, CommentFo
             comment.Text,
             comment.IsStaff,
             comment.ReplyTo,
-            Time = new TimeModel(comment.Time, strings),
+            Time = new TimeModel(comment.Time, strings with { NamesZone = false }),
             CorrectionUrl = IsBeforeCorrection(comment) ? article.Path + "#notes" : null,
             ReplyUrl = isOpen ? about.GetUrl(CommentPaths.Write) : null,
             ReportUrl = about.GetUrl(CommentPaths.Report),

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Broadsheet.Localization;
+using Broadsheet.Site.Languages;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -17,14 +18,11 @@ internal sealed record UiStrings
         if (catalog.IsTranslated("save") && !catalog.IsTranslated("saveChanges"))
             texts["saveChanges"] = texts["save"];
         Texts = texts;
-        Language = catalog.IsTranslated("language") ? texts["language"] : catalog.Language;
+        Language = catalog.Language;
         Digits = texts["digits"];
-        // The system knows the months of most languages.
-        Months =
-            !catalog.IsTranslated(TextRules.Months) && FindCulture(Language) is { Calendar: GregorianCalendar } culture
-                ? culture.DateTimeFormat.MonthGenitiveNames[..12]
-                : texts[TextRules.Months].Split(',', StringSplitOptions.TrimEntries);
-    }
+        Months = texts[TextRules.Months].Split(',', StringSplitOptions.TrimEntries);
+Formats = RegionalFormats.Find(Language)?.Texts;
+}
 
     public TextCatalog Catalog { get; }
 
@@ -38,7 +36,9 @@ internal sealed record UiStrings
     /// <summary>All texts by key, in their general form.</summary>
     public IReadOnlyDictionary<string, string> Texts { get; }
 
-    public string Calendar => Texts["calendar"];
+    private IReadOnlyDictionary<string, string>? Formats { get; }
+
+public string Calendar => Texts["calendar"];
     public string Date => Texts["date"];
     public string Moment => Texts["moment"];
     public string And => Texts["and"];
@@ -187,7 +187,10 @@ internal sealed record UiStrings
     /// <summary>Time zone of <see cref="FormatDay"/> and <see cref="FormatDayAndTime"/>.</summary>
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
-    /// <summary>Languages that have texts.</summary>
+    /// <summary>Whether a day and time name that zone.</summary>
+public bool NamesZone { get; init; } = true;
+
+/// <summary>Languages that have texts.</summary>
     public static IEnumerable<string> Languages => BuiltInTexts.ListLanguages(TextSet.Readers);
 
     /// <summary>Texts in the language of a BCP 47 tag, without regard to its region; null if there are none.</summary>
@@ -216,7 +219,7 @@ internal sealed record UiStrings
         TimeZoneInfo.ConvertTime(one, Zone).Date == TimeZoneInfo.ConvertTime(other, Zone).Date;
 
     /// <summary>
-    /// The name of its digits in Unicode's numbering systems, for the script; null for the digits 0 to 9.
+    /// The name of its digits in Unicode's numbering systems, for the script; null if it needs none.
     /// </summary>
     public string? NumberingSystem =>
         Digits[0] switch
@@ -225,6 +228,8 @@ internal sealed record UiStrings
             '۰' => "arabext",
             '०' => "deva",
             '০' => "beng",
+// The browser would choose those of the region.
+'0' when Formats?["digits"][0] is not (null or '0') => "latn",
             _ => null,
         };
 
@@ -274,19 +279,24 @@ internal sealed record UiStrings
         var zoned = TimeZoneInfo.ConvertTime(instant, Zone);
         var local = zoned.DateTime;
         Calendar calendar = Calendar == "persian" ? new PersianCalendar() : new GregorianCalendar();
-        return pattern
-            .Replace("{day}", FormatNumber(calendar.GetDayOfMonth(local)), StringComparison.Ordinal)
-            .Replace("{month}", Months[calendar.GetMonth(local) - 1], StringComparison.Ordinal)
-            .Replace("{year}", FormatNumber(calendar.GetYear(local)), StringComparison.Ordinal)
-            .Replace(
-                "{time}",
-                FormatNumber(local.ToString("HH:mm", CultureInfo.InvariantCulture)),
-                StringComparison.Ordinal
-            )
-            .Replace("{zone}", FormatOffset(zoned.Offset), StringComparison.Ordinal);
-    }
+        var clock = Formats?["clock"] ?? "{hour2}:{minute}";
+return pattern
+.Replace("{time}", clock, StringComparison.Ordinal)
+.Replace("{day}", FormatDayNumber(calendar.GetDayOfMonth(local), pattern), StringComparison.Ordinal)
+.Replace("{month}", Months[calendar.GetMonth(local) - 1], StringComparison.Ordinal)
+.Replace("{year}", FormatNumber(calendar.GetYear(local)), StringComparison.Ordinal)
+.Replace("{hour}", FormatNumber(local.Hour), StringComparison.Ordinal)
+.Replace("{hour2}", FormatNumber(local.ToString("HH", CultureInfo.InvariantCulture)), StringComparison.Ordinal)
+.Replace("{minute}", FormatNumber(local.ToString("mm", CultureInfo.InvariantCulture)), StringComparison.Ordinal)
+.Replace("{zone}", NamesZone ? FormatOffset(zoned.Offset) : "", StringComparison.Ordinal)
+.Trim();
+}
 
-    private static string FormatOffset(TimeSpan offset) =>
+// CLDR has no form for the French "1er". It stands only before the name of a month.
+private string FormatDayNumber(int day, string pattern) =>
+day == 1 && Typography.IsFrench(Language) && pattern.Contains("{day} {month}", StringComparison.Ordinal) ? "1er" : FormatNumber(day);
+
+private static string FormatOffset(TimeSpan offset) =>
         offset == TimeSpan.Zero
             ? "UTC"
             : "UTC"
@@ -300,9 +310,4 @@ internal sealed record UiStrings
     /// <summary>A text with <c>{count}</c>, in the plural form for that number.</summary>
     public string FormatCount(string key, int count) =>
         Placeholders.Fill(Catalog.Find(key, count)!, _ => FormatNumber(count));
-
-    private static CultureInfo? FindCulture(string language) =>
-        Array.Find(CultureInfo.GetCultures(CultureTypes.NeutralCultures), known =>
-            known.Name == language.Split('-')[0]
-        );
 }

@@ -18,7 +18,7 @@ internal sealed class CancellationView(SiteOptions site, UiStrings strings)
         var pending = member.Cancellations.FirstOrDefault(known => known.IsPending && known.SubscriptionId == paid.Id);
         if (pending is null)
             return null;
-        var received = strings.FormatDayAndTime(pending.Time);
+        var received = (strings with { NamesZone = false }).FormatDayAndTime(pending.Time);
         return strings.Texts["cancelReceived"].Replace("{date}", received, StringComparison.Ordinal);
     }
 
@@ -61,7 +61,7 @@ internal sealed class CancellationView(SiteOptions site, UiStrings strings)
             new
             {
                 Name = GetName(cancellation.Tier),
-                Received = strings.FormatDayAndTime(cancellation.Time),
+                Received = (strings with { NamesZone = false }).FormatDayAndTime(cancellation.Time),
                 cancellation.IsPending,
                 LastDay = strings.FormatDay(cancellation.End),
             }

@@ -18,11 +18,15 @@ public sealed class TextLibrary(IReadOnlyDictionary<string, LanguagePack> upload
     /// <summary>The closest of those to a BCP 47 tag (RFC 4647, section 3.4); null if none fits.</summary>
     public string? FindLanguage(TextSet set, string? tag) => ListFallbacks(set, tag ?? "").FirstOrDefault();
 
-    /// <summary>The texts in the first of some languages that has any, or else in English.</summary>
+    /// <summary>
+    /// The texts in the first of some languages that has any, or else in English. Readers' texts keep its region, which
+    /// decides their dates and digits.
+    /// </summary>
     public TextCatalog Open(TextSet set, params IEnumerable<string?> wanted)
     {
-        var language = wanted.Select(tag => FindLanguage(set, tag)).FirstOrDefault(found => found is not null)
-            ?? BuiltInTexts.English;
+        var tag = wanted.FirstOrDefault(one => FindLanguage(set, one) is not null);
+        var region = set == TextSet.Readers ? RegionalFormats.FindRegion(tag) : null;
+        var language = region ?? FindLanguage(set, tag) ?? BuiltInTexts.English;
         return catalogs.GetOrAdd($"{set}/{language}", _ => new(set, language, [.. ListLayers(set, language)]));
     }
 
@@ -48,6 +52,12 @@ public sealed class TextLibrary(IReadOnlyDictionary<string, LanguagePack> upload
             var own in ListOwnWords(set).Where(layer => layer.Language.Equals(tag, StringComparison.OrdinalIgnoreCase))
         )
             yield return own;
+        if (set == TextSet.Readers && RegionalFormats.Find(language) is { } formats)
+        {
+            foreach (var tag in ListFallbacks(set, language).Where(uploads.ContainsKey))
+                yield return new(tag, SelectOwnFormats(tag));
+            yield return formats;
+        }
         foreach (var tag in ListFallbacks(set, language))
         {
             if (uploads.TryGetValue(tag, out var upload))
@@ -56,6 +66,16 @@ public sealed class TextLibrary(IReadOnlyDictionary<string, LanguagePack> upload
                 yield return builtIn;
         }
         yield return BuiltInTexts.Find(set, BuiltInTexts.English)!;
+    }
+
+    // A translator's file has every text. A format that is still the language's own must not replace the region's.
+    private Dictionary<string, string> SelectOwnFormats(string tag)
+    {
+        var usual = RegionalFormats.Find(tag)!.Texts;
+        return uploads[tag]
+            .Select(TextSet.Readers)
+            .Where(text => RegionalFormats.Keys.Contains(text.Key) && text.Value != usual[text.Key])
+            .ToDictionary();
     }
 
     private IReadOnlyList<TextLayer> ListOwnWords(TextSet set) => set == TextSet.Readers ? ownWords : [];
