@@ -4,6 +4,7 @@ using Broadsheet.Audience.Readers;
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Mail;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 
@@ -44,7 +45,7 @@ internal sealed partial class AddressChanger(
         var name = site.Value.EditionFor(language)?.Name ?? site.Value.Name;
         var mail = new OutgoingMail(
             from.Email!,
-            $"{name}: {pages.GetText(language, "account")}",
+            Typography.Label(language, name, pages.GetText(language, "account")),
             $"{pages.GetText(language, "addressChanged")}\n\n<{site.Value.AddressOf("/")}>\n"
                 + pages.GetMailFooter(language)
         )

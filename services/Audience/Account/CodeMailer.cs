@@ -6,6 +6,7 @@ using Broadsheet.Clients.Rendering;
 using Broadsheet.Hosting;
 using Broadsheet.Mail;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
@@ -53,7 +54,7 @@ internal sealed partial class CodeMailer(
         var order = new MessageOrder(MessageKind.Code, language, [], [], "") { Content = new(purpose, code, url, []) };
         var mail = new OutgoingMail(
             request.Email,
-            $"{name}: {purpose}",
+            Typography.Label(language, name, purpose),
             $"{code}\n\n{pages.GetText(language, "codeMail")}\n\n<{url}>\n{pages.GetMailFooter(language)}"
         )
         {

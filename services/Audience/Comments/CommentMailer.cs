@@ -9,6 +9,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Mail;
 using Broadsheet.Site;
 using Broadsheet.Site.Comments;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
@@ -117,14 +118,22 @@ internal sealed partial class CommentMailer(
         var subject = GetText(isReply ? "commentsReplyMail" : "commentsRejected");
         var own = $"{GetText("commentsOwn")}\n<{site.Value.AddressOf(visit.GetUrl(CommentPaths.Own))}>";
         var contact = $"{GetText("commentsAppeal")}\n<{site.Value.AddressOf(visit.GetUrl(CommentPaths.Contact))}>";
-        var reason = $"{GetText("commentsReason")}: {GetText($"commentsReason{comment.Reason ?? default}")}";
+        var reason = Typography.Label(
+            visit.Language,
+            GetText("commentsReason"),
+            GetText($"commentsReason{comment.Reason ?? default}")
+        );
         string?[] paragraphs = isReply
             ? [subject, article!.Headline, $"<{site.Value.AddressOf(comment.GetPermalink())}>", own]
             : [subject, article?.Headline, reason, own, threads.Settings.Contact ? contact : null];
         var name = site.Value.EditionFor(visit.Language)?.Name ?? site.Value.Name;
         var stopUrl = site.Value.AddressOf(AccountPaths.WithToken(CommentPaths.StopMail, recipient.Token));
         var stop = $"{GetText("commentsStopMail")}\n<{stopUrl}>\n{pages.GetMailFooter(visit.Language)}";
-        return new(email, $"{name}: {subject}", string.Join("\n\n", paragraphs.OfType<string>().Append(stop)))
+        return new(
+            email,
+            Typography.Label(visit.Language, name, subject),
+            string.Join("\n\n", paragraphs.OfType<string>().Append(stop))
+        )
         {
             UnsubscribeUrl = stopUrl,
             Identity = site.Value.GetMailIdentity(visit.Language),

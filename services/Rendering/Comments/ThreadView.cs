@@ -64,7 +64,7 @@ internal sealed class ThreadView(PageContext context, Article article, CommentFo
         new()
         {
             Strings = strings,
-            Title = $"{strings.Texts["comments"]}: {new Presentation(article, strings).Headline}",
+            Title = $"{strings.Texts["comments"]}{strings.Colon} {new Presentation(article, strings).Headline}",
             NoIndex = true,
             Section = SectionAddresses.ForArticle(article),
             Styles = [CommentLinks.Style],

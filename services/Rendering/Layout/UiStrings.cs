@@ -21,8 +21,8 @@ internal sealed record UiStrings
         Language = catalog.Language;
         Digits = texts["digits"];
         Months = texts[TextRules.Months].Split(',', StringSplitOptions.TrimEntries);
-Formats = RegionalFormats.Find(Language)?.Texts;
-}
+        Formats = RegionalFormats.Find(Language)?.Texts;
+    }
 
     public TextCatalog Catalog { get; }
 
@@ -38,12 +38,13 @@ Formats = RegionalFormats.Find(Language)?.Texts;
 
     private IReadOnlyDictionary<string, string>? Formats { get; }
 
-public string Calendar => Texts["calendar"];
+    public string Calendar => Texts["calendar"];
     public string Date => Texts["date"];
     public string Moment => Texts["moment"];
     public string And => Texts["and"];
     public string TopStories => Texts["topStories"];
     public string Watch => Texts["watch"];
+    public string Colon => Typography.GetColon(Language);
     public string Comma => Texts["comma"];
     public string Skip => Texts["skip"];
     public string Sections => Texts["sections"];
@@ -188,9 +189,9 @@ public string Calendar => Texts["calendar"];
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
     /// <summary>Whether a day and time name that zone.</summary>
-public bool NamesZone { get; init; } = true;
+    public bool NamesZone { get; init; } = true;
 
-/// <summary>Languages that have texts.</summary>
+    /// <summary>Languages that have texts.</summary>
     public static IEnumerable<string> Languages => BuiltInTexts.ListLanguages(TextSet.Readers);
 
     /// <summary>Texts in the language of a BCP 47 tag, without regard to its region; null if there are none.</summary>
@@ -228,8 +229,8 @@ public bool NamesZone { get; init; } = true;
             '۰' => "arabext",
             '०' => "deva",
             '০' => "beng",
-// The browser would choose those of the region.
-'0' when Formats?["digits"][0] is not (null or '0') => "latn",
+            // The browser would choose those of the region.
+            '0' when Formats?["digits"][0] is not (null or '0') => "latn",
             _ => null,
         };
 
@@ -280,23 +281,33 @@ public bool NamesZone { get; init; } = true;
         var local = zoned.DateTime;
         Calendar calendar = Calendar == "persian" ? new PersianCalendar() : new GregorianCalendar();
         var clock = Formats?["clock"] ?? "{hour2}:{minute}";
-return pattern
-.Replace("{time}", clock, StringComparison.Ordinal)
-.Replace("{day}", FormatDayNumber(calendar.GetDayOfMonth(local), pattern), StringComparison.Ordinal)
-.Replace("{month}", Months[calendar.GetMonth(local) - 1], StringComparison.Ordinal)
-.Replace("{year}", FormatNumber(calendar.GetYear(local)), StringComparison.Ordinal)
-.Replace("{hour}", FormatNumber(local.Hour), StringComparison.Ordinal)
-.Replace("{hour2}", FormatNumber(local.ToString("HH", CultureInfo.InvariantCulture)), StringComparison.Ordinal)
-.Replace("{minute}", FormatNumber(local.ToString("mm", CultureInfo.InvariantCulture)), StringComparison.Ordinal)
-.Replace("{zone}", NamesZone ? FormatOffset(zoned.Offset) : "", StringComparison.Ordinal)
-.Trim();
-}
+        return pattern
+            .Replace("{time}", clock, StringComparison.Ordinal)
+            .Replace("{day}", FormatDayNumber(calendar.GetDayOfMonth(local), pattern), StringComparison.Ordinal)
+            .Replace("{month}", Months[calendar.GetMonth(local) - 1], StringComparison.Ordinal)
+            .Replace("{year}", FormatNumber(calendar.GetYear(local)), StringComparison.Ordinal)
+            .Replace("{hour}", FormatNumber(local.Hour), StringComparison.Ordinal)
+            .Replace(
+                "{hour2}",
+                FormatNumber(local.ToString("HH", CultureInfo.InvariantCulture)),
+                StringComparison.Ordinal
+            )
+            .Replace(
+                "{minute}",
+                FormatNumber(local.ToString("mm", CultureInfo.InvariantCulture)),
+                StringComparison.Ordinal
+            )
+            .Replace("{zone}", NamesZone ? FormatOffset(zoned.Offset) : "", StringComparison.Ordinal)
+            .Trim();
+    }
 
-// CLDR has no form for the French "1er". It stands only before the name of a month.
-private string FormatDayNumber(int day, string pattern) =>
-day == 1 && Typography.IsFrench(Language) && pattern.Contains("{day} {month}", StringComparison.Ordinal) ? "1er" : FormatNumber(day);
+    // CLDR has no form for the French "1er". It stands only before the name of a month.
+    private string FormatDayNumber(int day, string pattern) =>
+        day == 1 && Typography.IsFrench(Language) && pattern.Contains("{day} {month}", StringComparison.Ordinal)
+            ? "1er"
+            : FormatNumber(day);
 
-private static string FormatOffset(TimeSpan offset) =>
+    private static string FormatOffset(TimeSpan offset) =>
         offset == TimeSpan.Zero
             ? "UTC"
             : "UTC"

@@ -6,6 +6,7 @@ using Broadsheet.Rendering.Syndication;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
 using Broadsheet.Site.Design;
+using Broadsheet.Site.Languages;
 using Broadsheet.Site.Legal;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Site.Pictures;
@@ -41,12 +42,21 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     /// <summary>Adds both parts of a mail to a message. A notification needs none.</summary>
     public RenderedMessage Complete(RenderedMessage message, SafeHtml content, Sponsor? sponsor = null)
     {
+        message = message with
+        {
+            Subject = Typography.BindText(message.Subject, Strings.Language),
+            Summary = Typography.BindText(message.Summary, Strings.Language),
+        };
         if (order.Token is null)
             return message;
         var body = SafeHtml.Format(
             $"{RenderMasthead()}{content}{RenderMirrors(message)}{RenderSponsor(sponsor)}{RenderFooter(order.Token)}"
         );
-        return message with { Html = Frame(message.Subject, body).ToString(), Text = MailBody.ToText(body) };
+        return message with
+        {
+            Html = Typography.BindHtml(Frame(message.Subject, body).ToString()),
+            Text = MailBody.ToText(body),
+        };
     }
 
     /// <summary>An article with its text, or only with a summary. Ingestion has sanitised the text.</summary>
@@ -54,7 +64,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
     {
         var names = Strings.JoinNames([.. article.Bylines.Select(byline => SafeHtml.Format($"{byline.Name}"))]);
         var notes = article.Notes.Select(note =>
-            SafeHtml.Format($"<p><b>{NotesView.GetName(note.Kind, Strings)}:</b> {note.Text}</p>\n")
+            SafeHtml.Format($"<p><b>{NotesView.GetName(note.Kind, Strings)}{Strings.Colon}</b> {note.Text}</p>\n")
         );
         var isWhole = body is not null;
         var pictures = article

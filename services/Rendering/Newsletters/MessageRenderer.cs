@@ -42,12 +42,15 @@ internal sealed class MessageRenderer(
             Mirrors = mirrors ?? [],
         };
         if (order.Kind == MessageKind.Confirmation)
-            return view.Complete(new($"{edition.Name}: {edition.Strings.Confirm}", "", "", []), view.AskToConfirm());
+            return view.Complete(
+                new($"{edition.Name}{edition.Strings.Colon} {edition.Strings.Confirm}", "", "", []),
+                view.AskToConfirm()
+            );
         if (order is { Kind: MessageKind.Code, Content: { } code })
             return view.Complete(code, view.ShowCode(code));
         if (order is { Kind: MessageKind.Cancellation, Cancellation: { } cancelled })
             return view.Complete(
-                new($"{edition.Name}: {edition.Strings.Texts["cancelSubject"]}", "", "", []),
+                new($"{edition.Name}{edition.Strings.Colon} {edition.Strings.Texts["cancelSubject"]}", "", "", []),
                 new CancellationView(site.Value, edition.Strings).RenderReceipt(cancelled)
             );
         if (order.Kind == MessageKind.Digest)
@@ -150,7 +153,7 @@ internal sealed class MessageRenderer(
         var isNamed = !article.IsRetracted() || ordered.Kind == ArticleNoteKind.Retraction;
         return string.Join('\n', lacking.Prepend(isNamed ? ordered.Text : Label(ordered)));
 
-        string Label(ArticleNote note) => $"{NotesView.GetName(note.Kind, strings)}: {note.Text}";
+        string Label(ArticleNote note) => $"{NotesView.GetName(note.Kind, strings)}{strings.Colon} {note.Text}";
     }
 
     // Rights that allow feeds only a summary allow a mail no more. A live blog would be outdated when it is read.

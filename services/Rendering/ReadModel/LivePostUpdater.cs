@@ -5,6 +5,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Languages;
 using MassTransit;
 using Microsoft.Extensions.Options;
 
@@ -81,9 +82,16 @@ internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteO
             Html =
                 post.Status == ArticleStatus.Withdrawn
                     ? null
-                    : LivePostsView
-                        .RenderPost(article, post, site.Value, context.FindStrings(article.Language) ?? context.Strings)
-                        .ToString(),
+                    : Typography.BindHtml(
+                        LivePostsView
+                            .RenderPost(
+                                article,
+                                post,
+                                site.Value,
+                                context.FindStrings(article.Language) ?? context.Strings
+                            )
+                            .ToString()
+                    ),
         };
     }
 }

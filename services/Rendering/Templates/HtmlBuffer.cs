@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using Broadsheet.Site.Languages;
 using Fluid;
 
 namespace Broadsheet.Rendering.Templates;
@@ -33,6 +34,8 @@ internal sealed class HtmlBuffer : IFluidOutput, IDisposable
     public ValueTask FlushAsync() => ValueTask.CompletedTask;
 
     public SafeHtml ToHtml() => SafeHtml.FromTrusted(new(characters.AsSpan(0, length).Trim('\n')));
+
+    public void BindPunctuation() => Typography.BindHtml(characters.AsSpan(0, length));
 
     public byte[] ToUtf8() => Encoding.UTF8.GetBytes(characters, 0, length);
 

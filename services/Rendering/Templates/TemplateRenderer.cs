@@ -105,6 +105,7 @@ internal sealed class TemplateRenderer : TemplateContext
         using var buffer = new HtmlBuffer();
         template.Write(buffer, Encoder, this);
         inspect?.Invoke(buffer.Written);
+        buffer.BindPunctuation();
         return buffer.ToUtf8();
     }
 

@@ -20,7 +20,8 @@ internal readonly record struct Presentation(Article Article, UiStrings Strings)
     public string LabelledHeadline => Mark(SponsoredHeadline);
 
     /// <summary>The headline with only the sponsor's label, for formats that have a field for a retraction.</summary>
-    public string SponsoredHeadline => Sponsorship is { } label ? $"{label}: {Article.Headline}" : Article.Headline;
+    public string SponsoredHeadline =>
+        Sponsorship is { } label ? $"{label}{Strings.Colon} {Article.Headline}" : Article.Headline;
 
     /// <summary>The words that tell readers who has paid for the story; null for editorial content.</summary>
     public string? Sponsorship =>
@@ -36,7 +37,7 @@ internal readonly record struct Presentation(Article Article, UiStrings Strings)
     public string Summary => Retraction ?? FeedContent.SummaryOf(Article);
 
     /// <summary>The mark that stands before the title of a retracted story.</summary>
-    public static string GetPrefix(UiStrings strings) => strings.NoteRetraction + ": ";
+    public static string GetPrefix(UiStrings strings) => $"{strings.NoteRetraction}{strings.Colon} ";
 
     /// <summary>The story in its own language.</summary>
     public static Presentation Create(Article article, SiteOptions site) =>
@@ -47,5 +48,5 @@ internal readonly record struct Presentation(Article Article, UiStrings Strings)
 
     /// <summary>The title of a message about one of the story's notes.</summary>
     public string GetNoteTitle(ArticleNote note) =>
-        Article.IsRetracted() ? Headline : $"{NotesView.GetName(note.Kind, Strings)}: {Article.Headline}";
+        Article.IsRetracted() ? Headline : $"{NotesView.GetName(note.Kind, Strings)}{Strings.Colon} {Article.Headline}";
 }

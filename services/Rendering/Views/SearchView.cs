@@ -54,7 +54,7 @@ internal static class SearchView
         return new WebPage
         {
             Strings = strings,
-            Title = question.Words.Length == 0 ? strings.Search : $"{question.Words}: {strings.Search}",
+            Title = question.Words.Length == 0 ? strings.Search : $"{question.Words}{strings.Colon} {strings.Search}",
             Description = strings.SearchFor,
 
             // Search engines may index the empty form. A page of results has the form's address as canonical; pages
