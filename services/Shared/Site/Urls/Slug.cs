@@ -62,10 +62,16 @@ public static partial class Slug
     public static string Create(string text, int maxLength, string language) =>
         Create(Respell(text, language), maxLength);
 
-    /// <summary>Spells out the umlauts of German, in which Schwüle and Schwule are different words.</summary>
+    /// <summary>
+    /// Applies a language's rules to the text of a new slug. German spells out its umlauts, because Schwüle and Schwule are
+    /// different words. In French, Italian and Catalan, an apostrophe stands between two words.
+    /// </summary>
     public static string Respell(string text, string language)
     {
-        if (!language.Split('-')[0].Equals("de", StringComparison.OrdinalIgnoreCase))
+        var primary = language.Split('-')[0].ToLowerInvariant();
+        if (primary is "fr" or "it" or "ca")
+            return text.Replace('\'', '-').Replace('\u2019', '-');
+        if (primary != "de")
             return text;
         var letters = new StringBuilder(StreamSafeText.Normalise(text, NormalizationForm.FormC).ToLowerInvariant());
         return letters.Replace("ä", "ae").Replace("ö", "oe").Replace("ü", "ue").ToString();

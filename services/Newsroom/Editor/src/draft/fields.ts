@@ -76,7 +76,10 @@ export function bindFields(view: EditorView, timeZone: string): () => void {
 
 // The API only drops the accents of a given slug, so that a program that sends one again does not move its URL.
 function respell(slug: string, language: string): string {
-  if (language.split('-')[0] !== 'de' || slug.includes('/')) return slug;
+  const primary = language.split('-')[0] ?? '';
+  if (slug.includes('/')) return slug;
+  if (['fr', 'it', 'ca'].includes(primary)) return slug.replace(/['’]/g, '-');
+  if (primary !== 'de') return slug;
   return slug.normalize().toLowerCase().replaceAll('ä', 'ae').replaceAll('ö', 'oe').replaceAll('ü', 'ue');
 }
 
