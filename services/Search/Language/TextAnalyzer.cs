@@ -55,7 +55,7 @@ internal static class TextAnalyzer
     /// Raise this whenever the same text gives other terms, or an article other fields. Indexes of another version are
     /// rebuilt.
     /// </summary>
-    public const int Version = 12;
+    public const int Version = 13;
 
     /// <summary>The language of text without rules of its own.</summary>
     public const string OtherLanguage = "other";
@@ -175,13 +175,19 @@ internal static class TextAnalyzer
         ReadTokens(FallbackAnalyzer, IndexFields.Exact, text, sought);
 
     /// <summary>
-    /// The forms of a word in a language: as typed and, if different, without accents. Empty for a stop word.
+    /// The forms of a word in a language: as typed and, if different, without accents or stacked prefixes. Empty for a stop word.
     /// </summary>
     public static List<List<TextToken>> GetWordForms(string language, string word)
     {
         var forms = Analyze(language, word);
         if (forms.Count == 0)
             return [];
+        if (
+            language == "ar"
+            && AnalyzeExact(word) is [var whole]
+            && ArabicPrefixes.FindStem(language, whole) is { } stem
+        )
+            return [forms, [stem]];
         return
             AnalyzeExact(word) is [var exact]
             && Analyze(language, exact.Term) is { Count: > 0 } unaccented

@@ -4,7 +4,7 @@ namespace Broadsheet.Search.Language;
 
 /// <summary>
 /// Terms that are indexed at the positions of a text's words, beside them. So a word is found in other spellings by a
-/// single term: without accents, and in one piece if it is written with a hyphen, an apostrophe or a half-space.
+/// single term: without accents or stacked prefixes, and in one piece if it is written with a hyphen, an apostrophe or a half-space.
 /// </summary>
 internal static class WordVariants
 {
@@ -15,6 +15,13 @@ internal static class WordVariants
     public static List<TextToken> FindAll(string language, string text)
     {
         var variants = GetUnaccentedForms(language, text);
+        if (language == "ar")
+            variants.AddRange(
+                TextAnalyzer
+                    .AnalyzeExact(text)
+                    .Select(word => ArabicPrefixes.FindStem(language, word))
+                    .OfType<TextToken>()
+            );
         var compounds = CompoundWord.FindAll(text).ToList();
         if (compounds.Count == 0)
             return variants;
