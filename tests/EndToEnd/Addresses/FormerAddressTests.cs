@@ -88,6 +88,23 @@ public sealed class FormerAddressTests
         Assert.DoesNotContain(old.Site.Address.Authority, await restored.Site.GetArticlePageAsync(story.Id));
     }
 
+    [Fact]
+    public async Task A_restore_warns_if_an_earlier_backup_does_not_name_the_public_address()
+    {
+        await using var old = await StoreSite.StartAsync("sqlite");
+        new RawRecords(old.Site, "ingestion", "siteRecords", "address/site").Delete();
+        var backup = Path.Combine(old.Site.Folder, "backup");
+        await old.RunAsync(0, "backup", backup);
+        await using var restored = await StoreSite.StartAsync(
+            new OneProcessSite { Settings = { ["Site__Address"] = "http://paper.example" } },
+            "sqlite"
+        );
+
+        var output = await restored.RunAsync(0, "restore", backup);
+
+        Assert.Contains("If that was not http://paper.example", output);
+    }
+
     [Fact, Trait("level", "all")]
     public async Task Every_service_forgets_the_address()
     {

@@ -1,6 +1,8 @@
+using System.Reflection;
 using System.Text.Json.Nodes;
 using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Library;
 using Broadsheet.Tests.EndToEnd.Shapes;
@@ -66,6 +68,25 @@ public sealed class FollowerContractTests : IAsyncLifetime
         await KillAsync();
         await AssertAsync(Published);
         await site.AdvanceAsync(CatchUp);
+        await AssertAsync(Killed);
+    }
+
+    [Fact]
+    public async Task While_the_broker_is_down_a_kill_reaches_every_follower_within_seconds()
+    {
+        await PublishAsync();
+        await site.AdvanceAsync(CatchUp);
+        site.Trap.IsSet = true;
+        // The bus of one process cannot fail by itself.
+        var stall = typeof(BusConnectionMonitor).GetMethod(
+            "SetStalled",
+            BindingFlags.Instance | BindingFlags.NonPublic
+        )!;
+        stall.Invoke(site.Services.GetRequiredService<BusConnectionMonitor>(), [true]);
+
+        await KillAsync();
+        await site.AdvanceAsync(TimeSpan.FromSeconds(10));
+
         await AssertAsync(Killed);
     }
 
