@@ -12,18 +12,23 @@ internal static class ConnectionForms
         this NewsroomClient owner,
         ScriptedRelay relay,
         string password = Password,
-        string current = NewsroomClient.Password
+        string current = NewsroomClient.Password,
+        string security = "none",
+        params (string Name, string Value)[] more
     )
     {
         var reply = await owner.SendFormAsync(
             "/newsroom/mail/relay",
-            ("host", "127.0.0.1"),
-            ("port", $"{relay.Port}"),
-            ("security", "none"),
-            ("user", "paper"),
-            ("password", password),
-            ("from", "news@paper.example"),
-            ("current", current)
+            [
+                ("host", "127.0.0.1"),
+                ("port", $"{relay.Port}"),
+                ("security", security),
+                ("user", "paper"),
+                ("password", password),
+                ("from", "news@paper.example"),
+                ("current", current),
+                .. more,
+            ]
         );
         return reply.Page;
     }

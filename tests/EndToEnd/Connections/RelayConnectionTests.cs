@@ -76,7 +76,7 @@ public sealed class RelayConnectionTests
         await site.InitializeAsync();
         using var owner = await NewsroomClient.CreateAsync(site, "administrator");
 
-        await owner.ConnectAsync(relay);
+        Assert.Contains("It was not tested", await owner.ConnectAsync(relay, more: ("untested", "on")));
         await site.SettleAsync();
         var page = (await owner.SendFormAsync("/newsroom/mail/test")).Page;
 

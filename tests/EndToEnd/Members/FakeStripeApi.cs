@@ -75,14 +75,18 @@ public class FakeStripeApi(Func<DateTimeOffset> clock) : FakeStripePages(clock),
         request.HttpContext.Response.Headers["Stripe-Should-Retry"] = "false";
         if (IsDown)
             return Results.Json(new { error = new { type = "api_error" } }, statusCode: 500);
+        string[] keys = [Key, RestrictedKey, ReadOnlyKey];
         if (
-            request.Headers.Authorization != "Bearer " + Key
+            !keys.Contains(request.Headers.Authorization.ToString().Replace("Bearer ", ""))
             || !request.Headers.ContainsKey("Stripe-Version")
             || request.Headers.ContainsKey("X-Stripe-Client-Telemetry")
         )
             return Results.Json(Fail("unexpected_headers"), statusCode: 401);
-        if (request.Path.Value == ForbiddenPath)
+        var isReadOnly = request.Headers.Authorization == "Bearer " + ReadOnlyKey;
+        if (request.Path.Value == ForbiddenPath || (isReadOnly && request.Method != "GET"))
             return Results.Json(Fail("more_permissions_required"), statusCode: 403);
+        if (form.Any(field => field.Key.Contains("metadata") && field.Value.ToString().Length > 500))
+            return Results.Json(Fail("parameter_invalid"), statusCode: 400);
         Writes += request.Method == "GET" ? 0 : 1;
         var reply = request.Headers["Idempotency-Key"] is [{ } key]
             ? idempotent[key] = idempotent.GetValueOrDefault(key) ?? Route(request, form)
@@ -111,6 +115,9 @@ public class FakeStripeApi(Func<DateTimeOffset> clock) : FakeStripePages(clock),
                 request.Query
             ),
             ("GET", ["customers", "search"]) => Search(request.Query["query"].ToString().Split('"')[1]),
+            (_, ["checkout" or "billing_portal", _, var id, ..]) when !Objects.ContainsKey(id) => Fail(
+                "resource_missing"
+            ),
             ("POST", ["checkout", "sessions"]) => OpenCheckout(form),
             ("POST", ["checkout", "sessions", var id, "expire"]) when (string?)Objects[id]["status"] == "open" =>
                 Change(Objects[id], "checkout.session.expired", new { status = "expired" }),

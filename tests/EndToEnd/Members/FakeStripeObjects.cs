@@ -11,6 +11,8 @@ namespace Broadsheet.Tests.EndToEnd.Members;
 public abstract class FakeStripeObjects(Func<DateTimeOffset> clock)
 {
     public const string Key = "sk_test_fake";
+    public const string RestrictedKey = "rk_test_fake";
+    public const string ReadOnlyKey = "rk_test_reads";
     public const string Secret = "whsec_fake";
 
     public List<string> Events { get; } = [];

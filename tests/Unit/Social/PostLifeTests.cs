@@ -236,7 +236,7 @@ public sealed class PostLifeTests : IAsyncLifetime
         await rig.StoreAsync(rig.CreateArticle(1));
         Assert.True((await rig.ReadKillAsync(article.Id, Mastodon))?.NeedsPerson);
 
-        await rig.Get<AccountDesk>().SaveAsync(null, SocialRig.CreateOrder(Mastodon), default);
+        await rig.Get<AccountDesk>().SaveAsync(null, SocialRig.CreateOrder(Mastodon), testsWriting: false, default);
         await rig.RunAsync(3);
         Assert.Empty(Mastodon.Posts);
     }
@@ -386,8 +386,18 @@ public sealed class PostLifeTests : IAsyncLifetime
     {
         rig.World.Site.Mirrors.Add("https://mirror.example");
         var desk = rig.Get<AccountDesk>();
-        await desk.SaveAsync(rig.GetId(Mastodon), new() { Mode = PostingMode.All, Mirror = "mirror.example" }, default);
-        var saved = await desk.SaveAsync(rig.GetId(Mastodon), new() { Token = FakeNetwork.Token }, default);
+        await desk.SaveAsync(
+            rig.GetId(Mastodon),
+            new() { Mode = PostingMode.All, Mirror = "mirror.example" },
+            testsWriting: false,
+            default
+        );
+        var saved = await desk.SaveAsync(
+            rig.GetId(Mastodon),
+            new() { Token = FakeNetwork.Token },
+            testsWriting: false,
+            default
+        );
         await rig.StoreAsync(article);
 
         Assert.Equal("mirror.example", saved.Value!.Mirror);

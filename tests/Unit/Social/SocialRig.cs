@@ -100,7 +100,7 @@ internal sealed class SocialRig : IAsyncDisposable
         await RestartAsync();
         foreach (var network in World.Networks)
         {
-            var account = await Get<AccountDesk>().SaveAsync(null, CreateOrder(network), default);
+            var account = await Get<AccountDesk>().SaveAsync(null, CreateOrder(network), testsWriting: true, default);
             Assert.Null(account.Problem);
             accountIds[network] = account.Value!.Id;
         }

@@ -13,6 +13,9 @@ public sealed class FakeMastodon(Func<DateTimeOffset> clock) : FakeNetwork("Mast
     private readonly Dictionary<string, Received> uploads = [];
     private readonly Dictionary<string, FakePost> keys = [];
 
+    /// <summary>Whether the token has only the scopes that read.</summary>
+    public bool IsReadOnly { get; set; }
+
     protected override bool ChangesPost(Received request) => request.Method != "GET" && request.File is null;
 
     protected override Reply Limit(IHeaderDictionary headers, TimeSpan pause)
@@ -25,6 +28,8 @@ public sealed class FakeMastodon(Func<DateTimeOffset> clock) : FakeNetwork("Mast
     {
         if (request.Authorization != "Bearer " + AcceptedToken)
             return new(401, new { error = "The access token is invalid" });
+        if (IsReadOnly && request.Method != "GET")
+            return new(403, new { error = "This action is outside the authorized scopes" });
         return (request.Method, request.Path.Split('/')[2..]) switch
         {
             ("GET", ["v1", "accounts", "verify_credentials"]) => new(
