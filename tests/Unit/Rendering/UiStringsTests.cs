@@ -47,6 +47,35 @@ public sealed class UiStringsTests
     }
 
     [Fact]
+    public void A_sites_own_formats_come_before_those_of_its_region()
+    {
+        var day = new DateTimeOffset(2026, 8, 1, 12, 0, 0, TimeSpan.Zero);
+        var site = new SiteOptions
+        {
+            InterfaceText =
+            {
+                ["ar"] = new() { ["digits"] = "٠١٢٣٤٥٦٧٨٩" },
+                ["fr"] = new() { ["date"] = "{year}, le {day}/{month}" },
+            },
+        };
+
+        Assert.Equal("١ غشت ٢٠٢٦", new UiStrings(site.GetReaderTexts("ar-MA")).FormatDay(day));
+        Assert.Equal("2026, le 1/août", new UiStrings(site.GetReaderTexts("fr-CA")).FormatDay(day));
+    }
+
+    [Theory]
+    [InlineData("ar-MA", "ar-MA", "ar-MA", "20 غشت 2026")]
+    [InlineData("ar-MA", "ar", "ar-MA", "20 غشت 2026")]
+    [InlineData("en", "en-US", "en", "20 August 2026")]
+    [InlineData("fr", "en-us", "en-US", "August 20, 2026")]
+    public void An_article_gets_the_region_of_its_edition(string edition, string article, string tag, string date)
+    {
+        var strings = new PageContext(new SiteOptions { Language = edition }, []).FindStrings(article)!;
+
+        Assert.Equal((tag, date), (strings.Language, strings.FormatDay(new(2026, 8, 20, 12, 0, 0, TimeSpan.Zero))));
+    }
+
+    [Fact]
     public void Lists_of_names_use_the_separators_of_the_language()
     {
         Assert.Equal(

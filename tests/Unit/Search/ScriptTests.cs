@@ -37,6 +37,11 @@ public abstract class ScriptTests(Engine engine, ScriptTests.Articles articles) 
     // Arabic: vowel signs, forms of letters; Persian: the half-space.
     [InlineData("الوزير", "rate-ar")]
     [InlineData("وزير", "rate-ar")]
+    [InlineData("مدرسة", "school-ar stacked-ar")]
+    [InlineData("وبالمدرسة", "school-ar stacked-ar")]
+    [InlineData("مستشفى", "hospital-ar")]
+    [InlineData("وكالات", "agencies-ar")]
+    [InlineData("وللمستشفى", "hospital-ar")]
     [InlineData("قره‌باغ", "karabakh-fa")]
     [InlineData("قره باغ", "karabakh-fa")]
     [InlineData("قرهباغ", "karabakh-fa")]
@@ -102,6 +107,10 @@ public abstract class ScriptTests(Engine engine, ScriptTests.Articles articles) 
                     ("budget-hi", "hi", "संग्रहालय पर 12,50,000 यूरो खर्च"),
                     ("rate-de", "de", "Die Preise steigen um 3,7 Prozent"),
                     ("rate-ar", "ar", "قَالَ الوَزِيرُ إن الأسعار ارتفعت ٣٫٧ في المئة"),
+                    ("school-ar", "ar", "افتتاح المدرسة الجديدة"),
+                    ("stacked-ar", "ar", "بالبيت وبالمدرسة"),
+                    ("hospital-ar", "ar", "تبرعات وللمستشفى نصيب"),
+                    ("agencies-ar", "ar", "وكالات الأنباء"),
                     ("year-hi", "hi", "दिल्ली का नया पुल २०३१ में खुलेगा, हिन्दी में पढ़ें"),
                     ("year-th", "th", "สะพานใหม่ในกรุงเทพฯจะเปิดในปี ๒๐๓๑"),
                     ("year-bn", "bn", "২০৩১ সালে ঢাকা শহরে নতুন সেতু"),
