@@ -130,8 +130,8 @@ public sealed class MoveInTests
     // By the sidebar, or by the index of Settings.
     private async Task FollowAsync(string path)
     {
-        await page.Locator("#menu").GetByText("Settings").ClickAndWaitAsync();
-        var link = page.Locator($"a[href='{path}']");
+        await page.Locator("a[href='/newsroom/settings/all']").ClickAndWaitAsync();
+        var link = page.Locator($"a[href='{path}']").Last;
         await link.ClickAndWaitAsync();
     }
 

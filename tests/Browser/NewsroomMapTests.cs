@@ -25,7 +25,7 @@ public sealed class NewsroomMapTests
         await page.Locator("main .primary").ClickAndWaitAsync();
         await browser.Site.SettleAsync();
 
-        await page.Locator("#menu").GetByText("Settings").ClickAndWaitAsync();
+        await page.Locator(".settings-exit").ClickAndWaitAsync();
 
         await Expect(page.Locator(".menu-group a")).ToHaveTextAsync(["Comments", "Messages", "Newsletters", "Members"]);
         Assert.Equal(720, await page.Locator(".sidebar").EvaluateAsync<int>("sidebar => sidebar.scrollHeight"));

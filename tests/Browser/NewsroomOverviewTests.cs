@@ -58,7 +58,7 @@ public sealed class NewsroomOverviewTests
         {
             await OpenAsync("Settings");
             await OpenAsync(name);
-            await Expect(page.Locator("#menu [aria-current]")).ToHaveTextAsync("Settings");
+            await Expect(page.Locator("#menu [aria-current]")).ToHaveTextAsync(name);
             Assert.Equal(660, await page.Locator(".sidebar").EvaluateAsync<int>("sidebar => sidebar.scrollHeight"));
             await tab.CheckAsync(name.Replace(' ', '-'));
         }
@@ -69,6 +69,6 @@ public sealed class NewsroomOverviewTests
         Assert.EndsWith(".tar", download.SuggestedFilename);
 
         Task OpenAsync(string link) =>
-            page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).ClickAndWaitAsync();
+            page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First.ClickAndWaitAsync();
     }
 }

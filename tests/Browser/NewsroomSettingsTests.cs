@@ -100,7 +100,7 @@ public sealed class NewsroomSettingsTests
         {
             await page.GetByText("Save and publish").ClickAndWaitAsync();
             await Expect(page.GetByText("The settings were saved.")).ToBeVisibleAsync();
-            await page.Locator(".settings-head").GetByText(group).ClickAndWaitAsync();
+            await page.Locator("#menu").GetByText(group).ClickAndWaitAsync();
         }
     }
 }

@@ -36,7 +36,13 @@ public sealed class OwnerJourneyTests : IDisposable
         await ConnectAndOfferAsync();
         await OpenSettingAsync("Set up your publication");
         await Expect(page.Locator("#launch .done"))
-            .ToHaveTextAsync(["Remove the samples", "Create your sections", "Name your legal pages", "Connect mail"]);
+            .ToHaveTextAsync([
+                "Name your publication",
+                "Create your sections",
+                "Publish your first story",
+                "Name your legal pages",
+                "Connect mail",
+            ]);
         await CheckAsync("checklist");
         await site.SettleAsync();
 
@@ -68,7 +74,7 @@ public sealed class OwnerJourneyTests : IDisposable
         await FillAsync(("site.name", "Hafenbote"), ("site.timeZone", "Europe/Berlin"));
         await page.GetByLabel("Publication’s language").SelectOptionAsync("de");
         await PressAsync("Create account");
-        await FollowAsync("Checklist for going live");
+        await FollowAsync("Open the checklist");
         await FollowAsync("Create your sections");
         await FillAsync(("name", "Kultur"));
         await PressAsync("Create");
@@ -121,7 +127,8 @@ public sealed class OwnerJourneyTests : IDisposable
         await CheckAsync("payments");
         await FollowAsync("Membership and donations");
         await FollowAsync("New tier");
-        await FillAsync(("name", "Förderkreis"), ("id", "kreis"), ("currency", "EUR"), ("monthly", "5"));
+        await FillAsync(("name", "Förderkreis"), ("monthly", "5"));
+        await page.GetByLabel("Currency").SelectOptionAsync(new SelectOptionValue { Label = "EUR – Euro" });
         await PressAsync("Save");
     }
 
@@ -172,7 +179,7 @@ public sealed class OwnerJourneyTests : IDisposable
 
     private async Task OpenSettingAsync(string name)
     {
-        await page.Locator("#menu").GetByText("Settings").ClickAndWaitAsync();
+        await page.Locator("a[href='/newsroom/settings/all']").ClickAndWaitAsync();
         await FollowAsync(name);
     }
 

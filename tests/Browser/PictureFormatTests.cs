@@ -40,6 +40,23 @@ public sealed class PictureFormatTests(BrowserFixture browser) : IClassFixture<B
     }
 
     [Fact]
+    public async Task A_browser_that_falsifies_its_canvas_gets_the_advice_to_export_a_JPEG()
+    {
+        const string Falsify =
+            "OffscreenCanvasRenderingContext2D.prototype.getImageData = (x, y, w, h) => new ImageData(w, h);";
+        await using var tab = await NewsroomPage.OpenAsync(browser, path: "/newsroom/media");
+        await tab.Page.Context.RouteAsync("**/heic-worker.js*", async route =>
+        {
+            var script = await route.FetchAsync();
+            await route.FulfillAsync(new() { Response = script, Body = Falsify + await script.TextAsync() });
+        });
+
+        await tab.Page.Locator("[type=file]").SetInputFilesAsync(GetPath("phone.heic"));
+
+        await Expect(tab.Page.Locator("#uploads")).ToContainTextAsync("JPEG");
+    }
+
+    [Fact]
     public async Task A_HEIC_photo_can_be_a_portrait_or_a_logo()
     {
         await new TestStory(browser.Site).PostAsync(new { bylines = (string[])["Guest Writer"] });

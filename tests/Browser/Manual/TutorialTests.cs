@@ -47,7 +47,7 @@ public sealed class TutorialTests
         await Expect(FindField("Publication’s language")).ToHaveValueAsync("en");
         await Expect(FindField("Time zone")).ToBeEditableAsync();
         await ChooseAsync("Create account");
-        await Expect(page.GetByText("First steps")).ToBeVisibleAsync();
+        await Expect(page.GetByText("Set up your publication")).ToBeVisibleAsync();
         await page.SaveForManualAsync("tutorial-desk");
     }
 

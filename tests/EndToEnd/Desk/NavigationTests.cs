@@ -67,6 +67,36 @@ public sealed class NavigationTests(OneProcessSite site) : IClassFixture<OneProc
     }
 
     [Fact]
+    public async Task Every_setting_that_the_search_offers_is_on_its_page()
+    {
+        using var person = await CreateWithAllPagesAsync("administrator");
+        var links = new HashSet<string>();
+        foreach (var vowel in "aeiou")
+        {
+            var results = await person.GetPageAsync($"/newsroom/api/settings/search?q={vowel}");
+            links.UnionWith(Regex.Matches(results, "href=\"([^\"]*#[^\"]*)\"").Select(match => match.Groups[1].Value));
+        }
+        var missing = new List<string>();
+
+        foreach (var targets in links.Select(link => link.Split('#')).GroupBy(parts => parts[0], parts => parts[1]))
+        {
+            var page = System.Net.WebUtility.HtmlDecode(await person.GetPageAsync(targets.Key)).Split("<main")[1];
+            missing.AddRange(
+                targets
+                    .Where(target =>
+                        !page.Contains(
+                            target.StartsWith(':') ? Uri.UnescapeDataString(target.Split('=')[1]) : $"id=\"{target}\""
+                        )
+                    )
+                    .Select(target => $"{targets.Key}#{target}")
+            );
+        }
+
+        Assert.True(links.Count > 70, $"Only {links.Count} settings were found.");
+        Assert.True(missing is [], string.Join('\n', missing));
+    }
+
+    [Fact]
     public async Task The_palette_finds_every_setting_and_static_page_for_those_who_may_open_it()
     {
         using var administrator = await NewsroomClient.CreateAsync(site, "administrator");

@@ -23,7 +23,7 @@ public sealed class NewsroomOperationsTests(OneProcessSite site)
         foreach (var area in (string[])["sources", "keys", "webhooks", "mirrors", "backups", "failed"])
         {
             var page = await person.GetPageAsync("/newsroom/" + area);
-            Assert.Contains("href=\"/newsroom/settings/all\" aria-current=\"page\"", page);
+            Assert.Contains($"href=\"/newsroom/{area}\" aria-current=\"page\"", page);
             Assert.Matches(@"<h1><bdi>\p{IsArabic}", page);
             Assert.DoesNotContain("\"/ops", page);
             // The session of the newsroom opens nothing below /ops, which shows the way back.

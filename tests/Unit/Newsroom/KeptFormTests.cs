@@ -26,7 +26,7 @@ public sealed partial class KeptFormTests
     }
 
     [GeneratedRegex(
-        """<input(?=[^>]*(?:type="password"|one-time-code))[^>]*\sname="(?<name>\w+)"|\.Secret\("(?<name>\w+)"""
+        """<input(?=[^>]*(?:type="password"|one-time-code))[^>]*\sname="(?<name>\w+)"|(?:\.Secret\(|<SecretField Name=)"(?<name>\w+)"""
     )]
     private static partial Regex SecretField();
 }
