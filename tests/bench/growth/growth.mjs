@@ -29,6 +29,7 @@ const settings = options(import.meta.url, {
   program: join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll'),
 });
 const goal = 2;
+const spareRounds = 5;
 const [counts, stores] = [[settings.small, settings.large], settings.stores.split(',')];
 if (
   counts.some(count => !(count >= 100_000 && count < 10_000_000) || count % articlesPerDay) ||
@@ -44,7 +45,9 @@ const isChosen = operation => new RegExp(settings.only).test(operation.name);
 // The first rounds are not counted: the processes compile code, and Rendering counts each list once.
 async function compare(sites, operations, { rounds, warmUp, before }) {
   const results = operations.map(() => [[], []]);
-  for (let round = -warmUp; round < rounds && operations.length > 0; round++) {
+  // On a busy machine a change can reach the cache after its round, which then gives no result.
+  const lacksResult = round => round < rounds + spareRounds && results.flat().some(all => all.length === 0);
+  for (let round = -warmUp; (round < rounds || lacksResult(round)) && operations.length > 0; round++) {
     await before?.();
     for (const [index, operation] of operations.entries())
       for (const which of round % 2 ? [0, 1] : [1, 0]) {
