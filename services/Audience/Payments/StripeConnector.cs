@@ -75,10 +75,10 @@ internal sealed class StripeConnector(
         if (await TryKeyAsync(api, key, order.IsUntested, limit.Token) is { } problem)
             return problem;
 
-        if (order.WebhookSecret == "")
-            await SaveWithNewWebhookAsync(api.WebhookEndpoints, key, limit.Token);
-        else
+        if (order.WebhookSecret != "")
             await store.SaveAsync(StripeKeys.ToConnection(key, order.WebhookSecret));
+        else if (!await SaveWithNewWebhookAsync(api.WebhookEndpoints, key, order.IsUntested, limit.Token))
+            return new Problem("The key created no webhook.").WithCode("payments.losesWebhook").At("webhookSecret");
         // The findings about the former key no longer count.
         if (!order.IsUntested)
             monitor.ReportSuccess();
@@ -165,8 +165,13 @@ internal sealed class StripeConnector(
     }
 
     // Stripe tells an endpoint's secret only when it creates it. It creates none for a URL that is not public, or for a
-    // key without the permission. The page then says how to add one.
-    private async Task SaveWithNewWebhookAsync(WebhookEndpointService endpoints, string key, CancellationToken limit)
+    // key without the permission. The page then says how to add one. False if that would cost a working webhook.
+    private async Task<bool> SaveWithNewWebhookAsync(
+        WebhookEndpointService endpoints,
+        string key,
+        bool isUntested,
+        CancellationToken limit
+    )
     {
         var wanted = new WebhookEndpointCreateOptions
         {
@@ -178,15 +183,19 @@ internal sealed class StripeConnector(
         await TryAsync(async () => created = await endpoints.CreateAsync(wanted, null, limit));
 
         var formerKey = stripe.Keys.SecretKey;
+        var hasWebhook = !string.IsNullOrEmpty(stripe.Keys.WebhookSecret);
+        if (created is null && hasWebhook && key != formerKey && !isUntested)
+            return false;
         var formerSecret = key == formerKey ? stripe.Keys.WebhookSecret : null;
         await store.SaveAsync(StripeKeys.ToConnection(key, created?.Secret ?? formerSecret));
         if (created is null)
-            return;
+            return true;
         // Earlier endpoints, such as that of test mode, would go on sending events with signatures that no longer fit.
         foreach (var account in new[] { key, formerKey ?? key }.Distinct())
             await TryAsync(() =>
                 RemoveWebhooksAsync(stripe.CreateClient(account).V1.WebhookEndpoints, created.Id, limit)
             );
+        return true;
     }
 
     private async Task RemoveWebhooksAsync(WebhookEndpointService endpoints, string? keptId, CancellationToken limit)

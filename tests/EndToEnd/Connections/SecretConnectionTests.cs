@@ -53,6 +53,8 @@ public sealed class SecretConnectionTests : IAsyncLifetime
         Assert.Equal(503, await SendEventAsync());
         await owner.ChangeStripeAsync("webhookSecret", FakeStripe.Secret);
         Assert.Equal(200, await SendEventAsync());
+        Assert.Contains("created no webhook", await owner.ChangeStripeAsync("key", FakeStripe.RestrictedKey));
+        Assert.Equal(200, await SendEventAsync());
 
         stripe.ForbiddenPath = null;
         await owner.ChangeStripeAsync("key", "");
