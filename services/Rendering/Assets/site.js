@@ -32,8 +32,9 @@
   const date = (language, options) => maker('DateTimeFormat', language, options);
   const clock = async (time, language) =>
     (await date(language, { timeStyle: 'short', hourCycle: 'h23' })).format(time);
-  const written = async (time, language) =>
-    moment
+  // Without a pattern the site has a format of its own, and the server's words stay.
+  const written = async (time, language, element) =>
+    (moment || (element.written ||= element.textContent))
       .replace('{date}', (await date(language, { dateStyle: 'long' })).format(time))
       .replace(/^1 /, /^fr\b/.test(language) ? '1er ' : '1 ')
       .replace('{time}', await clock(time, language));
@@ -55,7 +56,7 @@
         // A new post of a live blog needs no date.
         if ('exact' in element.dataset)
           element.textContent =
-            (await (age < 864e5 && element.closest('.posts') ? clock : written)(time, language)) +
+            (await (age < 864e5 && element.closest('.posts') ? clock : written)(time, language, element)) +
             (near ? ` ${separator} ` + near.replaceAll(' ', '\u00a0') : '');
         else if (near) element.textContent = near;
       } catch {

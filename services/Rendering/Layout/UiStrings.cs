@@ -8,6 +8,8 @@ namespace Broadsheet.Rendering.Layout;
 /// <summary>The readers' texts in one language, with its ways of writing numbers and dates.</summary>
 internal sealed record UiStrings
 {
+    private static readonly string[] DateKeys = ["calendar", "date", TextRules.Months];
+    private static readonly string[] DateParts = ["{day}", "{month}", "{year}"];
     private static readonly ConcurrentDictionary<string, UiStrings> BuiltIn = new();
 
     public UiStrings(TextCatalog catalog)
@@ -239,19 +241,20 @@ internal sealed record UiStrings
 
     /// <summary>
     /// The pattern of <see cref="FormatDayAndTime"/> for the script, with <c>{date}</c> and <c>{time}</c>. It has no
-    /// time zone, because the script uses the reader's.
+    /// time zone, because the script uses the reader's. It is empty for a site's own way to write a date, which the script
+    /// leaves as it is.
     /// </summary>
-    public string DateAndTime =>
-        (
-            Moment.Contains(Date, StringComparison.Ordinal)
-                ? Moment.Replace(Date, "{date}", StringComparison.Ordinal)
-                : Moment
-        )
-            is var pattern
-        // A site that changes only one of the two patterns leaves parts of a date, which the script does not fill in.
-        && new[] { "{day}", "{month}", "{year}" }.Any(pattern.Contains)
-            ? "{date}, {time}"
-            : pattern.Replace("{zone}", "", StringComparison.Ordinal).Trim();
+    public string DateAndTime
+    {
+        get
+        {
+            var pattern = Date == "" ? Moment : Moment.Replace(Date, "{date}", StringComparison.Ordinal);
+            var hasOwnDate = Formats is not null && DateKeys.Any(key => Texts[key] != Formats[key]);
+            if (hasOwnDate || DateParts.Any(pattern.Contains))
+                return "";
+            return pattern.Replace("{zone}", "", StringComparison.Ordinal).Trim();
+        }
+    }
 
     /// <summary>Joins names: "A, B and C".</summary>
     public SafeHtml JoinNames(IReadOnlyList<SafeHtml> names) =>

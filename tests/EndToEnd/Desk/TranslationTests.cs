@@ -161,7 +161,7 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
     }
 
     [Fact]
-    public async Task The_script_gets_a_whole_date_also_if_the_site_has_changed_only_one_pattern()
+    public async Task The_script_gets_no_pattern_if_the_site_has_its_own_date()
     {
         await SendAsync(
             site,
@@ -170,7 +170,7 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
         );
         await site.SettleAsync();
 
-        Assert.Contains("data-moment=\"{date}, {time}\"", await site.Reader.GetStringAsync("/"));
+        Assert.Contains("data-moment=\"\"", await site.Reader.GetStringAsync("/"));
     }
 
     [Fact]

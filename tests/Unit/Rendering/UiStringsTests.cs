@@ -64,6 +64,17 @@ public sealed class UiStringsTests
     }
 
     [Theory]
+    [InlineData("moment", "{day} {month} {year} um {time}", "{date} um {time}")]
+    [InlineData("moment", "{day}-{month}-{year} {time}", "")]
+    [InlineData("date", "{year} {month} {day}", "")]
+    [InlineData("months", "a,b,c,d,e,f,g,h,i,j,k,l", "")]
+    public void The_script_gets_no_pattern_that_would_replace_a_sites_own_date(
+        string key,
+        string own,
+        string pattern
+    ) => Assert.Equal(pattern, Create("en", new() { [key] = own }).DateAndTime);
+
+    [Theory]
     [InlineData("ar-MA", "ar-MA", "ar-MA", "20 غشت 2026")]
     [InlineData("ar-MA", "ar", "ar-MA", "20 غشت 2026")]
     [InlineData("en", "en-US", "en", "20 August 2026")]
