@@ -66,6 +66,9 @@ public sealed class NewsroomImportTests
             var phone = await NewsroomPage.OpenAsync(browser, tab.Person, page.Url, width: 390, language: "fa")
         )
         {
+            var notes = phone.Page.Locator(".import-notes").First;
+            await Expect(notes).ToContainTextAsync("/latest/");
+            await Expect(notes).Not.ToContainTextAsync("shows something else");
             await phone.CheckAsync("import-dry-run");
             await phone.Page.GotoAsync("/newsroom/imports");
             await phone.CheckAsync("import-upload");

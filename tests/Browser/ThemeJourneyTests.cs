@@ -63,6 +63,27 @@ public sealed class ThemeJourneyTests
     }
 
     [Fact]
+    public async Task An_owner_reads_in_French_what_a_faulty_theme_would_do()
+    {
+        await using var browser = new BrowserFixture { Site = new() };
+        await browser.InitializeAsync();
+        const string Design = "/newsroom/settings/design";
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", Design, language: "fr");
+        var zip = new FilePayload
+        {
+            Name = "harbour.zip",
+            MimeType = "application/zip",
+            Buffer = TestTheme.Zip("{% if %}"),
+        };
+
+        await tab.Page.Locator("[name=zip]").SetInputFilesAsync(zip);
+        await tab.Page.Locator("button[name=upload]").ClickAndWaitAsync();
+
+        await Expect(tab.Page.Locator("#problem")).ToContainTextAsync("Un de ses modèles contient une erreur");
+        await Expect(tab.Page.Locator("#problem")).ToContainTextAsync("footer.liquid");
+    }
+
+    [Fact]
     public async Task An_administrator_previews_and_publishes_a_theme_and_a_font()
     {
         await using var browser = new BrowserFixture { Site = new() };

@@ -55,19 +55,12 @@ internal static class ThemeForms
         return await SettingsRoutes.ShowUnsavedAsync(form, api, uploadedTheme: theme.Value.Id);
     }
 
-    // The checker's own lines name files and Liquid, and follow for the theme's designer.
     private static Problem Explain(Problem problem, string file, UiText text)
     {
-        List<string> lines = [text["settings.rejected", file]];
-        if (problem.Code is null or "theme.faulty")
-        {
-            var codes = $"{problem.Arguments?.GetValueOrDefault("effects")}".Split(' ');
-            lines.AddRange(codes.Select(code => text.Find("finding." + code)).OfType<string>());
-            lines.AddRange([text["problem.theme.faulty"], problem.Detail]);
-        }
-        else
-            lines.Add(text.Translate(problem).Detail);
-        return problem with { Detail = string.Join('\n', lines), Code = null };
+        var codes = $"{problem.Arguments?.GetValueOrDefault("effects")}".Split(' ');
+        var effects = codes.Select(code => text.Find("finding." + code)).OfType<string>();
+        string[] lines = [text["settings.rejected", file], .. effects, problem.Detail];
+        return problem with { Detail = string.Join('\n', lines) };
     }
 
     private static async Task<IResult> DeleteAsync(

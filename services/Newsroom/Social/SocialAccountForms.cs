@@ -54,7 +54,7 @@ internal sealed class SocialAccountForms(IngestionClient api, AuditLog audit, Ac
     {
         if (text.Find($"social.cause.{problem.Arguments?.GetValueOrDefault("cause")}") is not { } step)
             return problem;
-        return problem with { Detail = $"{step}\n{text.Translate(problem).Detail}", Code = null };
+        return problem with { Detail = $"{step}\n{problem.Detail}" };
     }
 
     private async Task<IResult> SaveAsync(IFormCollection form)

@@ -119,21 +119,25 @@ internal static class DesignApi
         );
         var package = zip.Then(ThemeZip.Read);
         if (!package.Ok)
-            return package.Problem.ToHttpResult();
+            return Reject(package.Problem, []);
         var report = await rendering.CheckThemeAsync(zip.Value!, cancellation);
         if (!report.Ok)
             return report.Problem.ToHttpResult();
         if (report.Value.Errors.Count > 0)
-            return new Problem(string.Join('\n', report.Value.Errors))
-                .WithCode(
-                    "theme.faulty",
-                    ("effects", string.Join(' ', report.Value.Effects?.Select(effect => effect.Code) ?? []))
-                )
-                .ToHttpResult();
+            return Reject(new(string.Join('\n', report.Value.Errors)), report.Value.Effects ?? []);
         var stored = await store.AddThemeAsync(package.Value, report.Value, cancellation);
         return stored.Ok
             ? TypedResults.Created($"/api/site/themes/{stored.Value.Id}/zip", stored.Value)
             : stored.Problem.ToHttpResult();
+    }
+
+    // The checker's own lines name files and Liquid. They follow the effects as a detail for the theme's designer.
+    private static IResult Reject(Problem problem, IEnumerable<Finding> effects)
+    {
+        if (problem.Code is not null)
+            return problem.ToHttpResult();
+        var codes = string.Join(' ', effects.Select(effect => effect.Code));
+        return problem.WithCode("theme.faulty", ("effects", codes), ("detail", problem.Detail)).ToHttpResult();
     }
 
     private static async Task<IResult> DownloadAsync(string id, DesignStore store, CancellationToken cancellation)

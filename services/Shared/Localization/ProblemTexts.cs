@@ -20,7 +20,7 @@ public static class ProblemTexts
             ?? [];
         var detail = $"{problem.Arguments?.GetValueOrDefault(DetailArgument)}";
         var text = detail == "" ? catalog[key, values] : $"{catalog[key, values]}\n{Isolate(catalog, detail)}";
-        return problem with { Detail = text, Code = null, Arguments = null };
+        return problem with { Detail = text, Code = null };
     }
 
     /// <summary>The parts of a finding that have a text in the newsroom's catalogue, in its language.</summary>

@@ -141,9 +141,9 @@ public sealed class ConnectionTrialTests : IAsyncLifetime
         );
     }
 
-    private static void AssertFault(string field, string words, string page) =>
-        Assert.Matches(
-            $"field-error\"[^>]*>[^<]*{Regex.Escape(words)}[^<]*</span><(input|select) name=\"{field}\"",
-            page
-        );
+    private static void AssertFault(string field, string words, string page)
+    {
+        var fault = Regex.Match(page, "role=\"alert\"[^>]*>([^<]*)</\\w+>(?:<(?:input|select) name=\"(\\w+)\")?");
+        Assert.True(fault.Groups[1].Value.Contains(words) && fault.Groups[2].Value == field, fault.Value);
+    }
 }
