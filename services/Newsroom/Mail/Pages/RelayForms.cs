@@ -20,6 +20,7 @@ internal sealed class RelayForms(
     HttpContext context,
     IOptions<MailOptions> options,
     [FromKeyedServices(NewsroomService.Name)] ConnectionStore store,
+    [FromKeyedServices(MailRegistration.RelayName)] OutsideMonitor monitor,
     ConnectionClient audience,
     ConnectionChanges changes,
     IConfiguration configuration,
@@ -55,6 +56,9 @@ internal sealed class RelayForms(
         if (configuration.HasAudience() && await audience.SaveRelayAsync(next) is { } refusal)
             return Reject(refusal);
         await store.SaveAsync(next);
+        // The failures of the former relay no longer count.
+        if (ConnectionChanges.IsTested(form))
+            monitor.ReportSuccess();
         await changes.AnnounceAsync(isRemoval ? "relay.removed" : "relay.saved", mailer.Relay, Url, former);
         return ConnectionChanges.Finish(form, Url, "relaySaved");
 
