@@ -24,6 +24,9 @@ internal sealed record NavigationLink(
     /// <summary>The key of the line that describes a page of Settings. Searches read it too.</summary>
     public string About => "nav.about." + Name;
 
+    /// <summary>The key of further words by which the search finds the page. It need not have any.</summary>
+    public string Keywords => "nav.keywords." + Name;
+
     /// <summary>The site's settings that it edits. A search jumps to the id <c>field-NAME</c>.</summary>
     public IReadOnlyList<string> Fields { get; init; } = [];
 

@@ -16,7 +16,7 @@ internal sealed class SettingsSearch(HttpContext context, UiText text, IOptions<
     /// <summary>Searches the pages of Settings.</summary>
     public List<PaletteEntry> Find(string query) => Find(query, SettingsMap.ListFor(context));
 
-    /// <summary>The results that have all words. Those whose own label has them come first.</summary>
+    /// <summary>The results that have all words. Those whose own label has them come first, unless inside a word.</summary>
     public List<PaletteEntry> Find(string query, IEnumerable<NavigationLink> links)
     {
         var words = query.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -27,12 +27,20 @@ internal sealed class SettingsSearch(HttpContext context, UiText text, IOptions<
         {
             var settings = FindSettings(link, words).ToList();
             var title = text[link.Title];
-            var isDescribed = settings is [] && HasAll($"{title} {text.Find(link.About)}", words);
+            var description = $"{title} {text.Find(link.About)} {text.Find(link.Keywords)}";
+            var isDescribed = settings is [] && HasAll(description, words);
             if (link.IsInSettings && (HasAll(title, words) || isDescribed))
                 results.Add(new(title, text["nav.place." + link.Place], link.Url));
             results.AddRange(settings);
         }
-        return [.. results.OrderByDescending(result => HasAll(result.Label, words))];
+        return [.. results.OrderBy(result => Rank(result.Label, words))];
+    }
+
+    private static int Rank(string label, string[] words)
+    {
+        if (!HasAll(label, words))
+            return 1;
+        return HasAll(" " + label, [.. words.Select(word => " " + word)]) ? 0 : 2;
     }
 
     private IEnumerable<PaletteEntry> FindSettings(NavigationLink link, string[] words)
@@ -61,5 +69,8 @@ internal sealed class SettingsSearch(HttpContext context, UiText text, IOptions<
     private static bool HasAll(string searched, string[] words) => words.All(word => Has(searched, word));
 
     private static bool Has(string searched, string word) =>
-        CultureInfo.InvariantCulture.CompareInfo.IndexOf(searched, word, Loosely) >= 0;
+        CultureInfo.InvariantCulture.CompareInfo.IndexOf(Fold(searched), Fold(word), Loosely) >= 0;
+
+    // People type "email" for "e-mail", and Persian on an Arabic keyboard.
+    private static string Fold(string words) => words.Replace("-", "").Replace('ي', 'ی').Replace('ك', 'ک');
 }

@@ -106,8 +106,10 @@ public sealed class NavigationTests(OneProcessSite site) : IClassFixture<OneProc
         {
             ["Design"] = "/newsroom/settings/design",
             ["time zone"] = "/newsroom/settings/languages#field-timeZone",
-            ["smtp"] = "/newsroom/mail",
-            ["contact form"] = "/newsroom/comment-settings",
+            ["smtp"] = "/newsroom/mail#:~:text=SMTP%20server",
+            ["email spf"] = "/newsroom/mail",
+            ["free trial"] = "/newsroom/members/options",
+            ["contact form"] = "/newsroom/comment-settings#:~:text=Contact%20form",
             ["impress"] = "/newsroom/pages/impressum/edit",
         };
 
