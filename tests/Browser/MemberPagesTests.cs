@@ -24,13 +24,9 @@ public sealed class MemberPagesTests
         var story = await letter.PublishAsync(new { headline = "The ferry is back" });
         await using var desk = await NewsroomPage.OpenAsync(browser, letter.Desk, "/newsroom/members/tier", 1280);
         var page = desk.Page;
-        await FillAsync(
-            ("Name", "Patron"),
-            ("Id, such", "patron"),
-            ("What readers get", "All articles, and our thanks."),
-            ("Currency", "eur"),
-            ("Price of a month", "12,5")
-        );
+        await page.GetByRole(AriaRole.Textbox, new() { Name = "Name" }).FillAsync("Patron");
+        await page.Locator("[name=currency]").SelectOptionAsync(new SelectOptionValue { Value = "EUR" });
+        await FillAsync(("What readers get", "All articles, and our thanks."), ("Price of a month", "12,5"));
         await CheckAsync("tier");
         await PressAsync("Save");
         await browser.Site.SettleAsync();

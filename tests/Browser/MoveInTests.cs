@@ -130,9 +130,10 @@ public sealed class MoveInTests
     // By the sidebar, or by the index of Settings.
     private async Task FollowAsync(string path)
     {
-        await page.Locator("a[href='/newsroom/settings/all']").ClickAndWaitAsync();
-        var link = page.Locator($"a[href='{path}']").Last;
-        await link.ClickAndWaitAsync();
+        await page.Locator(".sidebar a[href='/newsroom']").First.ClickAndWaitAsync();
+        if (await page.Locator($".sidebar a[href='{path}']").CountAsync() == 0)
+            await page.Locator("a[href='/newsroom/settings/all']").ClickAndWaitAsync();
+        await page.Locator($"a[href='{path}']").Last.ClickAndWaitAsync();
     }
 
     private ILocator FindButton(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });

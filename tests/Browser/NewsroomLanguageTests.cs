@@ -131,8 +131,9 @@ public sealed class NewsroomLanguageTests(BrowserFixture browser) : IClassFixtur
         await tab.Page.AssertFitsAsync("language-de-audit");
         await entry.ClickAndWaitAsync();
         await Assertions.Expect(tab.Page.Locator("article").First.Locator("dd bdi")).ToHaveTextAsync(["Ein", "Aus"]);
-        await Assertions.Expect(tab.Page.Locator("#open-palette kbd")).ToHaveTextAsync("Strg K");
         await tab.Page.AssertFitsAsync("language-de-history");
+        await tab.Page.GotoAsync("/newsroom");
+        await Assertions.Expect(tab.Page.Locator("#open-palette kbd")).ToHaveTextAsync("Strg K");
     }
 
     [Fact]

@@ -76,6 +76,7 @@ public sealed class NewsroomMailTests(NewsroomMailTests.Fixture fixture) : IClas
         public ValueTask InitializeAsync()
         {
             dns.Records["harbour.example"] = ["v=spf1 include:relay.example ~all"];
+            dns.Records["relay.example"] = ["v=spf1 ip4:192.0.2.0/24 -all"];
             dns.Records["_dmarc.harbour.example"] = ["v=DMARC1; p=monitor"];
             Browser.Site.Settings["Newsroom__DnsServer"] = dns.Address;
             Browser.Site.Settings["Mail__From"] = "desk@harbour.example";

@@ -62,8 +62,9 @@ public sealed class NewsroomMapTests
 
         await page.Locator("[name=write]").ClickAndWaitAsync();
 
-        await page.GotoAsync("/newsroom/settings/languages");
+        await page.GotoAsync("/newsroom");
         await Expect(page.Locator(".site-name")).ToHaveTextAsync("Talbote");
+        await page.GotoAsync("/newsroom/settings/languages");
         await Expect(page.Locator("[name=language] :checked")).ToHaveTextAsync("Deutsch");
         await Expect(page.Locator("[name=timeZone]")).ToHaveValueAsync("Europe/Berlin");
         await page.Locator("[name=language]").SelectOptionAsync(new SelectOptionValue { Label = "français" });

@@ -43,7 +43,7 @@ public sealed class NewsroomSamplesTests
 
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/setup");
         var page = tab.Page;
-        await page.GetByText("Remove samples…").ClickAndWaitAsync();
+        await page.GetByText("Remove the samples").ClickAndWaitAsync();
         await Expect(page.Locator("main")).ToContainTextAsync($"Sample articles: {samples.Count - 1}.");
         await Expect(page.Locator("main li")).ToHaveTextAsync("Our <b>choir");
         await tab.CheckAsync("samples");

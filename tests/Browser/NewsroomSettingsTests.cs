@@ -43,6 +43,7 @@ public sealed class NewsroomSettingsTests
         await browser.InitializeAsync();
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", width: 1360);
         var page = tab.Page;
+        await page.Locator(".setup-summary a").ClickAndWaitAsync();
         await page.GetByText("Name your publication").ClickAndWaitAsync();
         var preview = page.FrameLocator("#preview-stage iframe:first-child");
         await Expect(preview.Locator(".masthead .name")).ToHaveTextAsync("The Oster Courier");

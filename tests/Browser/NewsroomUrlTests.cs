@@ -123,5 +123,6 @@ public sealed class NewsroomUrlTests(BrowserFixture browser) : IClassFixture<Bro
     private Task ClickAsync(string button) =>
         page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAndWaitAsync();
 
-    private Task ExpectNoticeAsync(string text) => Expect(page.Locator(".notice")).ToContainTextAsync(text);
+    private Task ExpectNoticeAsync(string text) =>
+        Expect(page.Locator(".notice:not([hidden])")).ToContainTextAsync(text);
 }

@@ -65,6 +65,7 @@ public sealed class TutorialTests
 
     private async Task PublishAsync()
     {
+        await ChooseAsync("Desk");
         await ChooseAsync("New article");
         await Expect(page.Locator(".text-page")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync(ReadText("Old bridge closes for repairs") + "\n");
