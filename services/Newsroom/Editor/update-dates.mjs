@@ -2,11 +2,11 @@
 // Writes dates.json from the CLDR that Node.js carries: the digits, months and date formats of each language, and of
 // each region that differs from its language. The file is committed, so that all servers write the same dates.
 //
-//   node services/Shared/Localization/update-dates.mjs
+//   node services/Newsroom/Editor/update-dates.mjs
 import { writeFileSync } from "node:fs";
 
 if (process.argv.length > 2) {
-  console.log("Writes dates.json beside this script, from the CLDR of this Node.js. It takes no options.");
+  console.log("Writes services/Shared/Localization/dates.json from the CLDR of this Node.js. It takes no options.");
   process.exit(0);
 }
 
@@ -81,5 +81,5 @@ for (const language of languages.sort()) {
     lines.push(`  "${tag}": ${JSON.stringify(Object.fromEntries(changed))}`);
   }
 }
-writeFileSync(new URL("dates.json", import.meta.url), `{\n${lines.join(",\n")}\n}\n`);
+writeFileSync(new URL("../../Shared/Localization/dates.json", import.meta.url), `{\n${lines.join(",\n")}\n}\n`);
 console.log(`Wrote ${String(lines.length)} locales of CLDR ${process.versions.cldr ?? ""}.`);
