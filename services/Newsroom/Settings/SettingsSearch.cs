@@ -72,5 +72,6 @@ internal sealed class SettingsSearch(HttpContext context, UiText text, IOptions<
         CultureInfo.InvariantCulture.CompareInfo.IndexOf(Fold(searched), Fold(word), Loosely) >= 0;
 
     // People type "email" for "e-mail", and Persian on an Arabic keyboard.
-    private static string Fold(string words) => words.Replace("-", "").Replace('ي', 'ی').Replace('ك', 'ک');
+    private static string Fold(string words) =>
+        words.Replace("-", "", StringComparison.Ordinal).Replace('ي', 'ی').Replace('ك', 'ک');
 }

@@ -95,14 +95,13 @@ public sealed class FormerAddressTests
         new RawRecords(old.Site, "ingestion", "siteRecords", "address/site").Delete();
         var backup = Path.Combine(old.Site.Folder, "backup");
         await old.RunAsync(0, "backup", backup);
-        await using var restored = await StoreSite.StartAsync(
-            new OneProcessSite { Settings = { ["Site__Address"] = "http://paper.example" } },
-            "sqlite"
+        await using var restored = await StoreSite.StartAsync("sqlite", site =>
+            Task.FromResult(site.UseDomain("first"))
         );
 
         var output = await restored.RunAsync(0, "restore", backup);
 
-        Assert.Contains("If that was not http://paper.example", output);
+        Assert.Contains("If that was not " + First, output);
     }
 
     [Fact, Trait("level", "all")]

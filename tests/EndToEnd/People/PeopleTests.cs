@@ -20,7 +20,7 @@ public abstract class PeopleTests(PeopleSite fixture) : SignInTests(fixture)
         Assert.Equal("/newsroom", await ada.SubmitAsync("/newsroom/join", Join(token, "ada@example.org")));
         Assert.Equal(410, (await PostAsync(ada, "/newsroom/join", Join(token, "eve@example.org"))).Status);
         Assert.Equal(409, await CallAsync("first-link"));
-        Assert.Matches(@"(?s)""Done""(?:(?!</li>).)*Name your publication", await ada.GetPageAsync("/newsroom"));
+        Assert.Matches(@"(?s)""Done""(?:(?!</li>).)*Name your publication", await ada.GetPageAsync("/newsroom/setup"));
         var id = (string)
             (await ListPeopleAsync()).Single(person => (string?)person["name"] == "Ada ada@example.org")["id"]!;
         Assert.Equal(409, (await PostAsync(ada, $"/newsroom/people/{id}", ("role", "Editor"))).Status);
