@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Broadsheet.Tests.Browser;
 
-/// <summary>The server's dates and digits beside those of the browser, which rewrites times on the same pages.</summary>
+/// <summary>
+/// The server's dates and digits beside those of the browser, which rewrites times on the same pages.
+/// </summary>
 public sealed class RegionalDateTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     // The browser gets the second tag. Any other difference is a fault.

@@ -16,7 +16,9 @@ internal sealed class SettingsSearch(HttpContext context, UiText text, IOptions<
     /// <summary>Searches the pages of Settings.</summary>
     public List<PaletteEntry> Find(string query) => Find(query, SettingsMap.ListFor(context));
 
-    /// <summary>The results that have all words. Those whose own label has them come first, unless inside a word.</summary>
+    /// <summary>
+    /// The results that have all words. Those whose own label has them come first, unless inside a word.
+    /// </summary>
     public List<PaletteEntry> Find(string query, IEnumerable<NavigationLink> links)
     {
         var words = query.Split(' ', StringSplitOptions.RemoveEmptyEntries);

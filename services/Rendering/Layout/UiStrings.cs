@@ -241,8 +241,8 @@ internal sealed record UiStrings
 
     /// <summary>
     /// The pattern of <see cref="FormatDayAndTime"/> for the script, with <c>{date}</c> and <c>{time}</c>. It has no
-    /// time zone, because the script uses the reader's. It is empty for a site's own way to write a date, which the script
-    /// leaves as it is.
+    /// time zone, because the script uses the reader's. It is empty for a site's own way to write a date, which the
+    /// script leaves as it is.
     /// </summary>
     public string DateAndTime
     {

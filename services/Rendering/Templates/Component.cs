@@ -16,7 +16,8 @@ internal static class Component
     public static SafeHtml Render(string name, object variables) => CreateRenderer(name, variables).Render(Find(name));
 
     /// <summary>
-    /// Adds the variables <c>text</c>, <c>colon</c>, and <c>text_lang</c> with its <c>lang</c> and <c>dir</c> attributes.
+    /// Adds the variables <c>text</c>, <c>colon</c>, and <c>text_lang</c> with its <c>lang</c> and <c>dir</c>
+    /// attributes.
     /// </summary>
     public static SafeHtml Render(string name, UiStrings strings, object variables)
     {

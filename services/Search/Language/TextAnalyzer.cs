@@ -175,7 +175,8 @@ internal static class TextAnalyzer
         ReadTokens(FallbackAnalyzer, IndexFields.Exact, text, sought);
 
     /// <summary>
-    /// The forms of a word in a language: as typed and, if different, without accents or stacked prefixes. Empty for a stop word.
+    /// The forms of a word in a language: as typed and, if different, without accents or stacked prefixes. Empty for a
+    /// stop word.
     /// </summary>
     public static List<List<TextToken>> GetWordForms(string language, string word)
     {

@@ -4,7 +4,8 @@ namespace Broadsheet.Search.Language;
 
 /// <summary>
 /// Terms that are indexed at the positions of a text's words, beside them. So a word is found in other spellings by a
-/// single term: without accents or stacked prefixes, and in one piece if it is written with a hyphen, an apostrophe or a half-space.
+/// single term: without accents or stacked prefixes, and in one piece if it is written with a hyphen, an apostrophe or
+/// a half-space.
 /// </summary>
 internal static class WordVariants
 {

@@ -63,8 +63,8 @@ public static partial class Slug
         Create(Respell(text, language), maxLength);
 
     /// <summary>
-    /// Applies a language's rules to the text of a new slug. German spells out its umlauts, because Schwüle and Schwule are
-    /// different words. In French, Italian and Catalan, an apostrophe stands between two words.
+    /// Applies a language's rules to the text of a new slug. German spells out its umlauts, because Schwüle and Schwule
+    /// are different words. In French, Italian and Catalan, an apostrophe stands between two words.
     /// </summary>
     public static string Respell(string text, string language)
     {
