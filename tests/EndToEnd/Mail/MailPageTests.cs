@@ -45,6 +45,7 @@ public sealed class MailPageTests(StaffMailSite site) : IClassFixture<StaffMailS
         Assert.All(advice, record => Assert.Contains(record, page));
 
         site.Dns.Records["news.harbour.example"] = ["verification=1", "v=spf1 include:relay.example -all"];
+        site.Dns.Records["relay.example"] = ["v=spf1 ip4:192.0.2.0/24 -all"];
         site.Dns.Records["broadsheet._domainkey.news.harbour.example"] = [TestMailer.DkimRecord];
         site.Dns.Records["_dmarc.harbour.example"] = ["v=DMARC1; p=reject"];
         Assert.DoesNotContain("Value to set", await CheckAsync("Found", "Found", "Found"));
