@@ -50,6 +50,8 @@ public sealed class NewsroomTermsTests
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Tides");
         await page.GetByLabel("Parent section").SelectOptionAsync("wire-b-stories");
         await page.GetByText("Create", new() { Exact = true }).ClickAndWaitAsync();
+        await Expect(page.GetByLabel("Name", new() { Exact = true })).ToBeFocusedAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Tides" }).First.ClickAndWaitAsync();
         await Expect(page.Locator("h1")).ToHaveTextAsync("Wire <b>stories / Tides");
         await page.GotoAsync("/newsroom/sections/wire-b-stories");
         await page.GetByLabel("Name", new() { Exact = true }).FillAsync("Coast");

@@ -94,9 +94,13 @@ internal sealed class TermForms(
             .CreateAsync(
                 new() { Name = form.GetText("name"), Parent = area.IsSections ? form.GetText("parent") : null }
             );
-        return created.Ok
-            ? await FinishAsync(area, "created", created.Value)
-            : await ListAsync(area, QueryCollection.Empty, created.Problem, form);
+        if (!created.Ok)
+            return await ListAsync(area, QueryCollection.Empty, created.Problem, form);
+        if (!area.IsSections)
+            return await FinishAsync(area, "created", created.Value);
+        // Sections are created several at a time, and a name is all that one needs.
+        await RecordAsync(area, "created", created.Value);
+        return Results.Redirect($"{area.Url}?done=created&id={Uri.EscapeDataString(created.Value.Id)}");
     }
 
     /// <summary>A button of a row. The list comes back with the focus on that button.</summary>
