@@ -27,15 +27,16 @@ public static class Currencies
         };
 
     /// <summary>The reason why Stripe would not charge an amount; null if none is known.</summary>
-    public static Finding? FindProblem(Money price)
+    public static Finding? FindProblem(Money price, Func<Money, string>? format = null)
     {
+        format ??= amount => amount.ToString();
         var minimum = price with { Amount = GetMinimum(price.Currency) };
         if (price.Amount < minimum.Amount)
-            return new Finding("price.minimum", $"Stripe charges at least {minimum}.");
+            return new Finding("price.minimum", $"Stripe charges at least {format(minimum)}.");
         var step = price with { Amount = GetStep(price.Currency) };
         return price.Amount % step.Amount == 0
             ? null
-            : new Finding("price.step", $"Stripe charges only multiples of {step}.");
+            : new Finding("price.step", $"Stripe charges only multiples of {format(step)}.");
     }
 
     /// <summary>The currency's sign where a reader cannot take it for another, and else its code.</summary>

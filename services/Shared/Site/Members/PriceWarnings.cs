@@ -14,15 +14,19 @@ public static class PriceWarnings
                 .Except([""]),
         ];
 
-    /// <summary>One finding for each doubt.</summary>
-    public static IEnumerable<Finding> List(IReadOnlyList<TierOptions> tiers, string? donationCurrency)
+    /// <summary>One finding for each doubt. Amounts have their currency's code, unless a format is given.</summary>
+    public static IEnumerable<Finding> List(
+        IReadOnlyList<TierOptions> tiers,
+        string? donationCurrency,
+        Func<Money, string>? format = null
+    )
     {
         foreach (var currency in ListCurrencies(tiers, donationCurrency).Where(code => !Currencies.IsInUse(code)))
             yield return new Finding(
                 "price.currency",
                 $"No country is known to use the currency {currency}. Check its spelling."
             );
-        foreach (var warning in ListUnchargeable(tiers))
+        foreach (var warning in ListUnchargeable(tiers, format))
             yield return warning;
         if (ListCurrencies(tiers, null).Count > 1)
             yield return new Finding(
@@ -31,12 +35,17 @@ public static class PriceWarnings
             );
     }
 
-    public static IEnumerable<Finding> ListUnchargeable(IEnumerable<TierOptions> tiers)
+    public static IEnumerable<Finding> ListUnchargeable(
+        IEnumerable<TierOptions> tiers,
+        Func<Money, string>? format = null
+    )
     {
+        format ??= amount => amount.ToString();
         foreach (var plan in tiers.SelectMany(tier => tier.ListPlans()))
-            if (Currencies.FindProblem(plan.Price) is { } problem)
-                yield return new Finding("price.unsold", $"{plan.Tier.Name} cannot be sold for {plan.Price}.").Then(
-                    problem
-                );
+            if (Currencies.FindProblem(plan.Price, format) is { } problem)
+                yield return new Finding(
+                    "price.unsold",
+                    $"{plan.Tier.Name} cannot be sold for {format(plan.Price)}."
+                ).Then(problem);
     }
 }
