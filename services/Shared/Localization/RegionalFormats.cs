@@ -34,6 +34,14 @@ public static class RegionalFormats
         return Locales.Value.ContainsKey(language) ? Layers.GetOrAdd(FindRegion(tag) ?? language, Create) : null;
     }
 
+    /// <summary>Whether a known region differs from its language in more than the order of a date.</summary>
+    public static bool HasOwnDigitsOrMonths(string region)
+    {
+        var own = Find(region)!.Texts;
+        var usual = Find(region.Split('-')[0])!.Texts;
+        return own["digits"] != usual["digits"] || own[TextRules.Months] != usual[TextRules.Months];
+    }
+
     private static TextLayer Create(string locale)
     {
         var values = new Dictionary<string, string>(Locales.Value[locale.Split('-')[0]]);

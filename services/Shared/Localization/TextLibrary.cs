@@ -20,12 +20,14 @@ public sealed class TextLibrary(IReadOnlyDictionary<string, LanguagePack> upload
 
     /// <summary>
     /// The texts in the first of some languages that has any, or else in English. Readers' texts keep its region, which
-    /// decides their dates and digits.
+    /// decides their dates and digits. So do the newsroom's, where the region has its own digits or months.
     /// </summary>
     public TextCatalog Open(TextSet set, params IEnumerable<string?> wanted)
     {
         var tag = wanted.FirstOrDefault(one => FindLanguage(set, one) is not null);
-        var region = set == TextSet.Readers ? RegionalFormats.FindRegion(tag) : null;
+        var region = RegionalFormats.FindRegion(tag);
+        if (set != TextSet.Readers && region is not null && !RegionalFormats.HasOwnDigitsOrMonths(region))
+            region = null;
         var language = region ?? FindLanguage(set, tag) ?? BuiltInTexts.English;
         return catalogs.GetOrAdd($"{set}/{language}", _ => new(set, language, [.. ListLayers(set, language)]));
     }
