@@ -55,7 +55,7 @@ internal sealed class MailView(SiteOptions site, Edition edition, MessageOrder o
         return message with
         {
             Html = Typography.BindHtml(Frame(message.Subject, body).ToString()),
-            Text = MailBody.ToText(body),
+            Text = MailBody.ToText(SafeHtml.FromTrusted(Typography.BindHtml(body.ToString(), Strings.Language))),
         };
     }
 

@@ -10,6 +10,7 @@ public sealed class TypographyTests
     [InlineData("Il dit « l'eau » : où ? Ici ; oui !", "Il dit «~l'eau~»~: où~? Ici~; oui~!")]
     [InlineData("<a href='/a'>Sète</a> : <b>quoi ?</b>", "<a href='/a'>Sète</a>~: <b>quoi~?</b>")]
     [InlineData("<pre class=\"a\">a ? b</pre> oui ?", "<pre class=\"a\">a ? b</pre> oui~?")]
+    [InlineData("<b>Sète </b>: <i>oui </i>non", "<b>Sète~</b>: <i>oui </i>non")]
     public void A_space_beside_French_punctuation_does_not_break(string html, string expected) =>
         Assert.Equal(Wrap(expected.Replace('~', '\u00A0')), Typography.BindHtml(Wrap(html)));
 
@@ -28,6 +29,13 @@ public sealed class TypographyTests
         Assert.Equal("What ?", Typography.BindText("What ?", "fry"));
         Assert.Equal("Post: Sign in", Typography.Label("en", "Post", "Sign in"));
         Assert.Equal("Thau\u00A0: Se connecter", Typography.Label("fr-CA", "Thau", "Se connecter"));
+    }
+
+    [Fact]
+    public void A_part_of_a_mail_follows_the_language_of_the_mail()
+    {
+        Assert.Equal("<p>Quoi\u00A0?</p><code>a ?</code>", Typography.BindHtml("<p>Quoi ?</p><code>a ?</code>", "fr"));
+        Assert.Equal("<p>What ?</p>", Typography.BindHtml("<p>What ?</p>", "en"));
     }
 
     private static string Wrap(string html) => "<p lang=\"fr\">" + html;

@@ -40,23 +40,34 @@ public static class Typography
             }) : text;
 
     /// <inheritdoc cref="BindHtml(Span{char})"/>
-    public static string BindHtml(string html) =>
-        HasFrench(html) ? string.Create(html.Length, html, static (copy, source) =>
-            {
-                source.CopyTo(copy);
-                BindHtml(copy);
-            }) : html;
+    public static string BindHtml(string html) => HasFrench(html) ? BindCopy(html) : html;
+
+    /// <summary>Does the same to a part of a page or mail, whose language is declared outside it.</summary>
+    public static string BindHtml(string html, string language) => IsFrench(language) ? BindCopy(html) : BindHtml(html);
 
     /// <summary>Does the same to the text of HTML that has any French. Tags and code are left alone.</summary>
     public static void BindHtml(Span<char> html)
     {
-        if (!HasFrench(html))
-            return;
+        if (HasFrench(html))
+            BindBetweenTags(html);
+    }
+
+    private static string BindCopy(string html) => string.Create(html.Length, html, static (copy, source) =>
+        {
+            source.CopyTo(copy);
+            BindBetweenTags(copy);
+        });
+
+    private static void BindBetweenTags(Span<char> html)
+    {
         while (html.IndexOf('<') is >= 0 and var start)
         {
-            Bind(html[..start]);
-            html = html[start..];
-            html = html[MeasureMarkup(html)..];
+            var text = html[..start];
+            Bind(text);
+            html = html[(start + MeasureMarkup(html[start..]))..];
+            // Selecting a word often takes its space along, as in "<b>mot </b>:".
+            if (text.EndsWith(' ') && BeginsWithMark(html))
+                text[^1] = NoBreakSpace;
         }
         Bind(html);
     }
