@@ -64,18 +64,31 @@ public static partial class Slug
 
     /// <summary>
     /// Applies a language's rules to the text of a new slug. German spells out its umlauts, because Schwüle and Schwule
-    /// are different words. In French, Italian and Catalan, an apostrophe stands between two words.
+    /// are different words. See also <see cref="SeparateElisions"/>.
     /// </summary>
     public static string Respell(string text, string language)
     {
-        var primary = language.Split('-')[0].ToLowerInvariant();
-        if (primary is "fr" or "it" or "ca")
-            return text.Replace('\'', '-').Replace('\u2019', '-');
-        if (primary != "de")
-            return text;
+        text = string.Concat(text.Select(ToTypedLetters));
+        if (GetPrimary(language) != "de")
+            return SeparateElisions(text, language);
         var letters = new StringBuilder(StreamSafeText.Normalise(text, NormalizationForm.FormC).ToLowerInvariant());
         return letters.Replace("ä", "ae").Replace("ö", "oe").Replace("ü", "ue").ToString();
     }
+
+    /// <summary>In French, Italian and Catalan, an apostrophe stands between two words.</summary>
+    public static string SeparateElisions(string text, string language) =>
+        GetPrimary(language) is "fr" or "it" or "ca"
+            ? text.Replace('\'', '-').Replace('\u2019', '-').Replace('\u02BC', '-')
+            : text;
+
+    // Pasted text brings ligatures and ordinals, such as ﬂ and º.
+    private static string ToTypedLetters(char sign)
+    {
+        var letters = char.IsLetter(sign) ? sign.ToString().Normalize(NormalizationForm.FormKC) : "";
+        return letters != "" && Ascii.IsValid(letters) ? letters : sign.ToString();
+    }
+
+    private static string GetPrimary(string language) => language.Split('-')[0].ToLowerInvariant();
 
     private static string SpellOutSigns(string text) =>
         text.AsSpan().IndexOfAny('#', '+') < 0
