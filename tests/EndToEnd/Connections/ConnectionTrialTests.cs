@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Tests.EndToEnd.Guarantees;
 using Broadsheet.Tests.EndToEnd.Hosted;
 using Broadsheet.Tests.EndToEnd.Mail;
@@ -56,6 +57,24 @@ public sealed class ConnectionTrialTests : IAsyncLifetime
         // That is about the owner's own address, and not about the relay.
         other.Answer("RCPT", "550 5.1.1 No such user");
         Assert.Contains("The relay is saved", await owner.ConnectAsync(other));
+    }
+
+    [Fact]
+    public async Task A_relay_that_passes_its_trial_ends_the_warning_about_the_former_one()
+    {
+        using var former = new ScriptedRelay();
+        using var next = new ScriptedRelay();
+        var monitor = ((HostedProgram)site.Server).Services.GetRequiredKeyedService<OutsideMonitor>(
+            Broadsheet.Mail.MailRegistration.RelayName
+        );
+        await owner.ConnectAsync(former);
+        former.Answer("AUTH", "535 5.7.8 Expired");
+        await owner.SendFormAsync("/newsroom/mail/test");
+        Assert.NotNull(monitor.Problem);
+
+        await owner.ConnectAsync(next);
+
+        Assert.Null(monitor.Problem);
     }
 
     [Fact]
