@@ -100,7 +100,8 @@ internal sealed class OldSiteMap(
             file.Url,
             new Finding(
                 "import.privateFile",
-                "Its post is not public or not in this file, so its old URL redirects only if a public post links to it."
+                "Its post is not public or not in this file, so its old URL redirects only if a public post "
+                    + "links to it."
             )
         );
     }
@@ -179,7 +180,8 @@ internal sealed class OldSiteMap(
                 url,
                 new Finding(
                     "import.fileType",
-                    "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM, MP3, CSV and TXT files, PDFs and office documents move. "
+                    "Only JPEG, PNG, WebP, GIF, AVIF, MP4, WebM, MP3, CSV and TXT files, PDFs and office "
+                        + "documents move. "
                         + "With ffmpeg, so does any recording that a post plays. Links to this file are not changed."
                 )
             )
