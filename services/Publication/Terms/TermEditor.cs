@@ -28,7 +28,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
             var key = Term.GetKey(kind, names.Value);
             if ((CheckReach(set, key, change, limit) ?? await CheckFreeAsync(set, key, null)) is { } refusal)
                 return refusal;
-            var term = new Term { Names = names.Value };
+            var term = new Term { Names = names.Value, UrlSlug = await mover.ReserveSlugAsync(set, names.Value) };
             var entry = new TermEntry(key, term, []);
             var created = TermFields.Apply(term, term, change);
             await mover.NoteReuseAsync(Term.GetRecordKind(kind), key);
@@ -71,6 +71,8 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
             if (refusal is not null)
                 return refusal;
             var term = TermFields.Apply(entry.Term, entry.Term, change);
+            if (newKey != key)
+                term = term with { UrlSlug = await mover.ReserveSlugAsync(set, names.Value) };
             if (!names.Value.SequenceEqual(term.Names))
                 refusal = await mover.MoveAsync(set, term, entry.Articles, names.Value, isMerge: false);
             refusal ??= await MoveTranslationsAsync(set, entry, term with { Names = names.Value }, isMerge: false);
@@ -208,7 +210,7 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
     {
         var other = set.Find(key)
             ?? set.Entries.FirstOrDefault(entry =>
-                entry.Key != renamed?.Key && entry.Usage.Any(usage => usage.Key == key)
+                entry.Key != renamed?.Key && (entry.SpeltKey == key || entry.Usage.Any(usage => usage.Key == key))
             );
         if (other is not null)
             return new Problem(

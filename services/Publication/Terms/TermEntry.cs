@@ -13,5 +13,8 @@ internal sealed record TermEntry(string Key, Term Term, IReadOnlyList<TermUsage>
     /// <summary>Key of a section's parent; empty for all others.</summary>
     public string ParentKey => GetParentKey(Key);
 
+    /// <summary>The key that a section's URL would have as a name; null if the URL has its own key.</summary>
+    public string? SpeltKey => Term.UrlSlug is { } slug ? $"{ParentKey}/{slug}".TrimStart('/') : null;
+
     public static string GetParentKey(string key) => key[..Math.Max(0, key.LastIndexOf('/'))];
 }

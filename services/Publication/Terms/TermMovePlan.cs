@@ -72,6 +72,7 @@ internal sealed record TermMovePlan(IReadOnlyList<(string Key, Term? Record)> Wr
             {
                 Names = to,
                 HasFixedSpelling = true,
+                UrlSlug = from.UrlSlug,
                 ConfiguredKey = from.IsConfigured ? own.ConfiguredKey ?? fromKey : null,
                 Position = TermEntry.GetParentKey(fromKey) == TermEntry.GetParentKey(toKey) ? from.Position ?? 0 : 0,
             };

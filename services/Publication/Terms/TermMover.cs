@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Backup;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Site.Terms;
+using Broadsheet.Site.Urls;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Publication.Terms;
@@ -23,6 +24,29 @@ internal sealed class TermMover(
                 StatusCodes.Status409Conflict
             ).WithCode("busy")
             : null;
+
+    /// <summary>
+    /// The <see cref="Term.UrlSlug"/> for a section's new names, after storing the record that leads from there. Null
+    /// if the language separates no words in the name, or if another section has or had that URL.
+    /// </summary>
+    public async Task<string?> ReserveSlugAsync(TermSet set, IReadOnlyList<string> names)
+    {
+        var slug = Slug.Create(Slug.SeparateElisions(names[^1], set.Site.Language));
+        IReadOnlyList<string> spelt = [.. names.SkipLast(1), slug];
+        var key = SectionLimit.ToPath(spelt);
+        if (set.Kind != TermKind.Section || key == SectionLimit.ToPath(names) || set.Find(key) is not null)
+            return null;
+        await store.UpdateAsync<Term>(
+            SiteRecordKinds.Section,
+            key,
+            known => known ?? new() { Names = spelt, MovedTo = names },
+            CancellationToken.None
+        );
+        var target = (await store.FindAsync(SiteRecordKinds.Section, key, CancellationToken.None))
+            ?.Read<Term>()
+            ?.MovedTo;
+        return target is not null && SectionLimit.ToPath(target) == SectionLimit.ToPath(names) ? slug : null;
+    }
 
     /// <summary>Renames a term or merges it. It is not cancelled, because it takes several writes.</summary>
     public async Task<Problem?> MoveAsync(TermSet set, Term from, int articles, IReadOnlyList<string> to, bool isMerge)

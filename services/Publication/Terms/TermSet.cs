@@ -158,9 +158,13 @@ internal sealed class TermSet
             .ToLookup(entry => entry.ParentKey, entry => entry.Key);
     }
 
-    private ILookup<string, string> FindFormerNames() =>
-        Taxonomy
+    private ILookup<string, string> FindFormerNames()
+    {
+        var spelt = entries.Values.Select(entry => entry.SpeltKey).ToHashSet();
+        return Taxonomy
             .GetRecords(Kind)
-            .Values.Where(term => term.MovedTo is not null)
+            .Where(record => record.Value.MovedTo is not null && !spelt.Contains(record.Key))
+            .Select(record => record.Value)
             .ToLookup(term => Term.GetKey(Kind, Taxonomy.Resolve(Kind, term.Names)), term => Describe(term.Names));
+    }
 }

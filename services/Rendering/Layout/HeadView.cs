@@ -162,7 +162,7 @@ internal static class HeadView
                 JsonLdWriter.Script(
                     JsonLdWriter.Breadcrumbs(
                         site,
-                        [.. Steps(article), (new Presentation(article, page.Strings).Headline, article.Path!)]
+                        [.. Steps(site, article), (new Presentation(article, page.Strings).Headline, article.Path!)]
                     )
                 ),
             ]),
@@ -178,8 +178,8 @@ internal static class HeadView
     private static string? AuthorPath(Article article, string name) =>
         ListNames.Author(SectionAddresses.EditionOf(article), name) is { } list ? ListNames.PathOf(list) : null;
 
-    private static IEnumerable<(string Name, string Path)> Steps(Article article) =>
+    private static IEnumerable<(string Name, string Path)> Steps(SiteOptions site, Article article) =>
         SectionAddresses
             .LevelsInEdition(article)
-            .Zip(article.Section, (address, name) => (name, "/" + SectionAddresses.Encode(address)));
+            .Zip(article.Section, (address, name) => (name, SectionAddresses.GetPath(site, address)));
 }

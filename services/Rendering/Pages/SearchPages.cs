@@ -147,7 +147,7 @@ internal sealed partial class SearchPages(
             .Select(section => new ListPage(
                 section.Name,
                 context.Edition.Language,
-                "/" + SectionAddresses.Encode(section.Address),
+                SectionAddresses.GetPath(context.Site, section.Address),
                 ""
             )
             {

@@ -65,11 +65,12 @@ internal sealed class SitePages(
         if (site.Value.Channels.Find(one => rest == $"{ChannelOptions.Segment}/{one.Id}") is { } channel)
             return await GetChannelAsync(edition, channel, cancellation);
         var builtIn = await FindBuiltInAsync(edition, rest, cancellation);
+        var sectionAddress = TermAddress.Unspell(site.Value, address[1..]);
         // A static page stands above the list of corrections, or of a section, that has the same URL.
         if (
             staticPages.Find(address, isAlone: true) is { } housePage
             && rest != ReservedPaths.Corrections
-            && await model.FindSectionAsync(address[1..], cancellation) is null
+            && await model.FindSectionAsync(sectionAddress, cancellation) is null
         )
         {
             var context = await contexts.BuildAsync(edition, cancellation);
@@ -77,7 +78,7 @@ internal sealed class SitePages(
             view = view with { CanonicalUrl = await canonicalUrls.FindOverrideAsync(housePage, cancellation) };
             return PageResponse.FromPage(context, view) with
             {
-                Tags = [PageTags.House, PageTags.ForSection(address[1..])],
+                Tags = [PageTags.House, PageTags.ForSection(sectionAddress)],
             };
         }
         if (builtIn == ReservedPaths.MostRead)
@@ -120,7 +121,7 @@ internal sealed class SitePages(
             || IsBuiltIn(rest.TrimStart('_'))
             || staticPages.Find(address, isAlone: true) is not null
             || SplitNamedList(rest) is not null;
-        return mayBeOther ? null : SectionAddresses.ForPath(edition.Segment, rest);
+        return mayBeOther ? null : TermAddress.Unspell(site.Value, SectionAddresses.ForPath(edition.Segment, rest));
     }
 
     private static bool IsBuiltIn(string name) =>
@@ -259,20 +260,21 @@ internal sealed class SitePages(
             PageContextBuilder.OutermostSections,
             cancellation
         );
+        var url = SectionAddresses.GetPath(site.Value, section.Address);
         return (
             section.Address,
             new ListPage(
                 Publication.NameOf(section),
                 Publication.LanguageOf(section),
-                "/" + SectionAddresses.Encode(section.Address),
+                url,
                 ListNames.PageTagOf(section.Address)!
             )
             {
                 Section = section,
-                Introduction = FindStaticPage("/" + SectionAddresses.Encode(section.Address)),
+                Introduction = FindStaticPage(url),
                 Below = Publication.OrderSections(subsections, options.Value.NavigationLength),
                 Description = Publication.SectionTerms.Find(section.Address)?.Description,
-                IsMoved = moved is not null,
+                IsMoved = section.Address != TermAddress.Unspell(site.Value, address),
             }
         );
     }

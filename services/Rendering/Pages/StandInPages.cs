@@ -5,6 +5,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Rendering.Pages;
@@ -41,10 +42,13 @@ internal sealed class StandInPages(
             return await RespondAsync(
                 ArticleView.Render(context, found, new() { Newest = [.. articles.Except([found])] })
             );
-        if (sections.Find(section => address == "/" + section.Address) is not { } chosen)
+        if (
+            sections.Find(section => address == "/" + TermAddress.Spell(context.Site, section.Address))
+            is not { } chosen
+        )
             return null;
         List<Article> listed = [.. bySection[chosen.Address]];
-        var path = "/" + SectionAddresses.Encode(chosen.Address);
+        var path = SectionAddresses.GetPath(context.Site, chosen.Address);
         var list = new ListPage(publication.NameOf(chosen), edition.Language, path, "") { Section = chosen };
         return await RespondAsync(ListView.Render(context, list, listed, new(null, 0, 0, listed.Count)));
 

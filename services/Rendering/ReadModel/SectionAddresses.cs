@@ -1,4 +1,6 @@
 using Broadsheet.Contracts;
+using Broadsheet.Site;
+using Broadsheet.Site.Terms;
 using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Rendering.ReadModel;
@@ -67,6 +69,9 @@ internal static class SectionAddresses
 
     /// <summary>Percent-encodes an address for links and tags.</summary>
     public static string Encode(string address) => string.Join('/', address.Split('/').Select(Uri.EscapeDataString));
+
+    /// <summary>The percent-encoded path of a section's page.</summary>
+    public static string GetPath(SiteOptions site, string address) => "/" + Encode(TermAddress.Spell(site, address));
 
     /// <summary>Describes the section at <paramref name="address"/> by its newest article.</summary>
     public static Section Describe(string address, Article newest)

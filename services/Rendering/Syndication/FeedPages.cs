@@ -107,7 +107,7 @@ internal sealed class FeedPages(
                 IsMoved: page.IsMoved
             );
         // A list loses its page with its last article, but its subscribers still need the deletion mark.
-        foreach (var emptied in SitePages.FindListNames(edition, inside))
+        foreach (var emptied in SitePages.FindListNames(edition, TermAddress.Unspell(site.Value, inside)))
             if (
                 ListNames.PageTagOf(emptied) is { } tag
                 && await model.CountArticlesAsync(ListNames.Withdrawn(emptied), cancellation) > 0

@@ -136,7 +136,7 @@ internal sealed partial class SitemapPages(
         while (open.TryDequeue(out var above) && found.Count < MostLists)
             foreach (var section in await model.ListSubsectionsAsync(above, MostLists - found.Count, cancellation))
             {
-                found.Add(("/" + SectionAddresses.Encode(section.Address), section.Latest));
+                found.Add((SectionAddresses.GetPath(site.Value, section.Address), section.Latest));
                 open.Enqueue(section.Address);
             }
         foreach (var page in staticPages.List().Where(page => page.Stored?.NoIndex is null))

@@ -36,7 +36,7 @@ internal static class CardView
             Section = new()
             {
                 Name = section,
-                Url = "/" + SectionAddresses.Encode(address),
+                Url = SectionAddresses.GetPath(context.Site, address),
                 Colour = context.Publication.ColourClassOf(address),
             },
             Authors = LinkView.ListAuthors(article, context, strings),

@@ -19,7 +19,7 @@ internal static class LinkView
         };
 
     public static LinkModel ForSection(string address, string name, PageContext context) =>
-        Create(context.Publication.NameOf(address, name), "/" + SectionAddresses.Encode(address));
+        Create(context.Publication.NameOf(address, name), SectionAddresses.GetPath(context.Site, address));
 
     public static LinkModel ForSection(Section section, PageContext context, UiStrings surrounding) =>
         ForSection(section.Address, section.Name, context) with

@@ -193,7 +193,7 @@ internal static class ListView
                     .Levels(section.Address)
                     .Skip(section.Edition.Length == 0 ? 1 : 2)
                     .Zip(section.Names, (address, name) =>
-                        (context.Publication.NameOf(address, name), "/" + SectionAddresses.Encode(address))
+                        (context.Publication.NameOf(address, name), SectionAddresses.GetPath(context.Site, address))
                     ),
             ];
 }

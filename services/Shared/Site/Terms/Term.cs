@@ -27,6 +27,12 @@ public sealed record Term : ExtensibleRecord
     /// <summary>Whether an editor chose the spelling, so that it replaces other spellings in articles.</summary>
     public bool HasFixedSpelling { get; init; }
 
+    /// <summary>
+    /// The last segment of a section's URL, if it differs from that of the key: <c>l-etang</c> for <c>letang</c>. It
+    /// holds while a record at that path leads here, as a former name does.
+    /// </summary>
+    public string? UrlSlug { get; init; }
+
     /// <summary>Plain text for the term's page.</summary>
     public string? Description { get; init; }
 

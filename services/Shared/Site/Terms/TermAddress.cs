@@ -12,9 +12,39 @@ public static class TermAddress
     {
         string[] segments =
             kind == TermKind.Section
-                ? ArticleAddress.CreateSectionPath(names, edition, site).Split('/')
+                ? Spell(site, ArticleAddress.CreateSectionPath(names, edition, site)).Split('/')
                 : [edition, kind == TermKind.Topic ? "topics" : "authors", NameKey.Create(names[0])];
         return string.Concat(segments.Where(part => part.Length > 0).Select(part => "/" + Uri.EscapeDataString(part)));
+    }
+
+    /// <summary>
+    /// The decoded URL of the section at an address, with each <see cref="Term.UrlSlug"/>. Lists, fronts and limits
+    /// keep to the address, so a process that lacks the record cannot split a section in two.
+    /// </summary>
+    public static string Spell(SiteOptions site, string address)
+    {
+        var records = site.GetTaxonomy().GetRecords(TermKind.Section);
+        if (records.Count == 0)
+            return address;
+        var segments = address.Split('/');
+        var first = site.Editions.Any(other => other.Segment == segments[0]) ? 1 : 0;
+        var parent = "";
+        for (var index = first; index < segments.Length; index++)
+        {
+            var key = parent + segments[index];
+            var slug = records.GetValueOrDefault(key)?.UrlSlug;
+            if (slug is not null && records.GetValueOrDefault(parent + slug)?.MovedTo is not null)
+                segments[index] = slug;
+            parent = key + "/";
+        }
+        return string.Join('/', segments);
+    }
+
+    /// <summary>The address that <see cref="Spell"/> turns into this decoded URL; else the URL itself.</summary>
+    public static string Unspell(SiteOptions site, string url)
+    {
+        var address = ResolveSection(site, url);
+        return address != url && Spell(site, address) == url ? address : url;
     }
 
     /// <summary>Today's address of a section, for a decoded one such as <c>fa/news/local</c>.</summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Site.Urls;
 
@@ -27,7 +28,7 @@ public static partial class ArticleAddress
         var edition = site.EditionFor(article.Language)?.Segment ?? "";
         var sectionPath = CreateSectionPath(article.Section, edition, site);
         var path = new StringBuilder();
-        foreach (var segment in sectionPath.Split('/', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var segment in TermAddress.Spell(site, sectionPath).Split('/', StringSplitOptions.RemoveEmptyEntries))
             path.Append('/').Append(Uri.EscapeDataString(segment));
         var published = TimeZoneInfo.ConvertTime(article.FirstPublished, site.FindZone());
         path.Append(CultureInfo.InvariantCulture, $"/{published:yyyy'/'MM'/'dd}/");
