@@ -84,7 +84,7 @@ public static partial class Slug
     // Pasted text brings ligatures and ordinals, such as ﬂ and º.
     private static string ToTypedLetters(char sign)
     {
-        var letters = char.IsLetter(sign) ? sign.ToString().Normalize(NormalizationForm.FormKC) : "";
+        var letters = char.IsLetter(sign) ? StreamSafeText.Normalise(sign.ToString(), NormalizationForm.FormKC) : "";
         return letters != "" && Ascii.IsValid(letters) ? letters : sign.ToString();
     }
 
