@@ -40,7 +40,7 @@ public static partial class BounceReply
         var isConfirmed = named != BounceCause.Unexplained || IsCodedByServer(reply, UnknownAddress);
         if (codes.Exists(IsUnknownAddress) && isConfirmed)
             return BounceCause.UnknownByCode;
-        var isDoubtful = codes.Contains(Moved) || IsCodedByServer(reply, Unreachable);
+        var isDoubtful = codes.Contains(Moved) || (IsCodedByServer(reply, Unreachable) && IsAboutRecipient(words));
         return named == BounceCause.Unexplained && isDoubtful ? BounceCause.Doubtful : named;
     }
 
@@ -54,6 +54,10 @@ public static partial class BounceReply
         return ClosedMailbox().IsMatch(words) ? BounceCause.Unavailable : BounceCause.Unexplained;
     }
 
+    // Servers give these codes for the sender too, so a quoted address may be either.
+    private static bool IsAboutRecipient(string words) =>
+        MailboxOrDomain().IsMatch(words) && !words.Contains(SmtpReply.HiddenAddress, StringComparison.Ordinal);
+
     // A status before the quoted reply is the guess of whoever reports it. And 552 means a full mailbox.
     private static bool IsCodedByServer(string reply, string[] details)
     {
@@ -66,6 +70,9 @@ public static partial class BounceReply
 
     private static bool IsOtherCause(string code) =>
         code[0] == '4' || !(IsUnknownAddress(code) || Ambiguous.Contains(code[2..]) || code == Unauthorized);
+
+    [GeneratedRegex($@"\b({Mailbox}|domain)\b", Options, RegexTimeout.Milliseconds)]
+    private static partial Regex MailboxOrDomain();
 
     // Not a part of an IP address.
     [GeneratedRegex(@"(?<![\d.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)", Options, RegexTimeout.Milliseconds)]

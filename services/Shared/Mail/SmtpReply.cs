@@ -5,6 +5,8 @@ namespace Broadsheet.Mail;
 /// <summary>Interprets a relay's error replies, by RFC 5321 and the enhanced status codes of RFC 3463.</summary>
 public static class SmtpReply
 {
+    internal const string HiddenAddress = "(address)";
+
     private const int MaxReasonLength = 300;
 
     internal static MailResult Interpret(SmtpErrorCode step, int code, string text, string recipient = "")
@@ -37,7 +39,7 @@ public static class SmtpReply
         if (recipient.Split('@') is [var name, _])
             text = text.Replace($"\"{name}\"", "@", StringComparison.OrdinalIgnoreCase);
         var words = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-        var line = string.Join(' ', words.Select(word => word.Contains('@') ? "(address)" : word));
+        var line = string.Join(' ', words.Select(word => word.Contains('@') ? HiddenAddress : word));
         return line[..Math.Min(line.Length, MaxReasonLength)];
     }
 }

@@ -76,6 +76,10 @@ public sealed class BounceVerdictTests
     [InlineData("552 5.1.1 Postfach voll")]
     [InlineData("5.1.1 smtp; 553 Relaying disallowed")]
     [InlineData("550 5.7.1 Mailbox unavailable")]
+    [InlineData("550 5.1.0 192.0.2.7 is listed at list.example.org")]
+    [InlineData("550 5.1.0 <desk@paper.example> address rejected")]
+    [InlineData("550 5.1.0 Connection is not authorized")]
+    [InlineData("550 5.1.0 Absender abgelehnt")]
     public void Another_cause_or_none_never_counts_whatever_the_provider_calls_it(string reply)
     {
         Assert.Equal(BounceVerdict.Blameless, Judge(reply, Working));
