@@ -105,7 +105,10 @@ internal sealed class TermEditor(SiteRecordStore store, TermCatalog catalog, Ter
                 ?? await WriteAsync(set, entry, record => record, version)
                 ?? await mover.MoveAsync(set, entry.Term, entry.Articles, target.Term.Names, isMerge: true)
                 ?? await MoveTranslationsAsync(set, entry, target.Term, isMerge: true);
-            return refusal is null ? into : refusal;
+            if (refusal is not null)
+                return refusal;
+            await mover.CarrySlugsAsync(set, entry, target.Term.Names);
+            return into;
         });
 
     /// <summary>Gives a term a photograph; an empty one removes it.</summary>

@@ -48,6 +48,25 @@ internal sealed class TermMover(
         return target is not null && SectionLimit.ToPath(target) == SectionLimit.ToPath(names) ? slug : null;
     }
 
+    /// <summary>Keeps the <see cref="Term.UrlSlug"/> of each subsection that a merge has brought to a parent.</summary>
+    public async Task CarrySlugsAsync(TermSet before, TermEntry merged, IReadOnlyList<string> into)
+    {
+        var spelt = before.Entries.Where(entry => entry.Term.UrlSlug is not null && entry != merged);
+        foreach (var child in spelt.Where(entry => SectionLimit.Includes(merged.Key, entry.Key)))
+        {
+            IReadOnlyList<string> names = [.. into, .. child.Term.Names.Skip(merged.Term.Names.Count)];
+            var key = SectionLimit.ToPath(names);
+            if (before.Find(key) is not null || await ReserveSlugAsync(before, names) is not { } slug)
+                continue;
+            await store.UpdateAsync<Term>(
+                SiteRecordKinds.Section,
+                key,
+                known => known ?? child.Term with { Names = names, UrlSlug = slug },
+                CancellationToken.None
+            );
+        }
+    }
+
     /// <summary>Renames a term or merges it. It is not cancelled, because it takes several writes.</summary>
     public async Task<Problem?> MoveAsync(TermSet set, Term from, int articles, IReadOnlyList<string> to, bool isMerge)
     {
