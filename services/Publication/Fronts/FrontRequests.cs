@@ -2,6 +2,7 @@ using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Publication.Fronts;
@@ -36,7 +37,7 @@ internal sealed class FrontRequests(
         if (number is not null && launch is null)
             return new Problem("launch: this front has none with this number.", 404).ToHttpResult();
         var preview = await reporter.PreviewAsync(
-            new(id, launch?.Slots ?? front.Draft, launch?.At > now ? launch.At : now, NeedsPage: true)
+            new(front.Id, launch?.Slots ?? front.Draft, launch?.At > now ? launch.At : now, NeedsPage: true)
             {
                 Blocks = launch?.Blocks ?? front.Blocks,
             },
@@ -111,8 +112,12 @@ internal sealed class FrontRequests(
             StatusCodes.Status403Forbidden
         );
 
-    private async Task<Result<FrontDocument>> ReadAsync(string id, HttpContext context) =>
-        CheckId(id, context) is { } problem ? problem : await store.ReadAsync(id, context.RequestAborted);
+    private async Task<Result<FrontDocument>> ReadAsync(string id, HttpContext context)
+    {
+        if (FrontId.IsValid(id) && !FrontId.IsHome(id))
+            id = FrontId.ForSection(TermAddress.Unspell(site.Value, FrontId.GetAddress(id)));
+        return CheckId(id, context) is { } problem ? problem : await store.ReadAsync(id, context.RequestAborted);
+    }
 
     // A change without a version could overwrite another editor's, or launch a draft that nobody has looked at.
     private async Task<Result<FrontDocument>> ReadSeenAsync(string id, HttpContext context)

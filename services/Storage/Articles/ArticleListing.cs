@@ -38,7 +38,7 @@ internal static class ArticleListing
         // An empty list would say that there are no such articles.
         if (state is not null && !States.Contains(state))
             return TypedResults.Problem($"state: give one of {string.Join(", ", States)}.", statusCode: 400);
-        var parsed = ArticleFilter.Parse(request.Query, site.Value.FindZone());
+        var parsed = ArticleFilter.Parse(request.Query, site.Value.FindZone(), site.Value);
         if (parsed.Value is not { } filter)
             return TypedResults.Problem(parsed.Problem!.Detail, statusCode: 400);
         if (ArticleExport.ParseSince(since, site.Value) is not { } start)

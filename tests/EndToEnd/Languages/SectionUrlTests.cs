@@ -36,6 +36,8 @@ public sealed class SectionUrlTests : IAsyncLifetime
         await site.ExpectTextAsync("/sitemap-lists.xml", "/l-etang/l-ile");
         await ExpectRedirectAsync("/letang/lile", "/l-etang/l-ile");
         Assert.Equal(409, (await SendAsync("POST " + Sections, new { name = "L étang" })).Status);
+        Assert.Equal(path, (await SendAsync("GET /api/articles?section=l-etang"))["articles.0.path"]);
+        Assert.Equal("section.letang", (await SendAsync("GET /api/site/fronts/section.l-etang"))["id"]);
         // A sender may take the name from the URL.
         Assert.StartsWith("/l-etang/2", await PublishAsync("l-etang"), StringComparison.Ordinal);
 
@@ -49,6 +51,25 @@ public sealed class SectionUrlTests : IAsyncLifetime
 
         await ExpectRedirectAsync("/bord-d-eau", "/lagune");
         await ExpectRedirectAsync("/l-etang/l-ile", "/lagune/l-ile");
+    }
+
+    [Fact]
+    public async Task A_subsection_keeps_its_URL_when_its_parent_is_merged()
+    {
+        foreach (var name in (string[])["Mer", "Terre", "Ciel"])
+            await SendAsync("POST " + Sections, new { name });
+        await SendAsync("POST " + Sections, new { name = "L'eau", parent = "mer" });
+        await PublishAsync("Mer / L'eau");
+        await site.SettleAsync();
+
+        await SendAsync($"PATCH {Sections}/mer~leau", new { parent = "terre" });
+        await ExpectRedirectAsync("/mer/l-eau", "/terre/l-eau");
+        await SendAsync($"POST {Sections}/terre/merge", new { into = "mer" });
+        await ExpectRedirectAsync("/terre/l-eau", "/mer/l-eau");
+        await SendAsync($"POST {Sections}/mer/merge", new { into = "ciel" });
+
+        await ExpectRedirectAsync("/mer/l-eau", "/ciel/l-eau");
+        await site.ExpectTextAsync("/ciel/l-eau", "/ciel/l-eau/2");
     }
 
     [Fact]

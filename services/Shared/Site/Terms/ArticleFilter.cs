@@ -24,9 +24,11 @@ public sealed class ArticleFilter
     private readonly string[] sectionNames;
     private readonly string sectionSlugs;
 
-    private ArticleFilter(IQueryCollection query)
+    private ArticleFilter(IQueryCollection query, SiteOptions? site)
     {
         (section, source, text) = (Read(query, "section")?.Trim('/'), Read(query, "source"), Read(query, "text"));
+        if (section is not null && site is not null)
+            section = TermAddress.Unspell(site, section);
         (authors, topics) = (ListSpellings(Read(query, "author")), ListSpellings(Read(query, "topic")));
         (language, maker) = (Read(query, "language"), Read(query, "by"));
         originalId = Read(query, "translationOf");
@@ -58,7 +60,11 @@ public sealed class ArticleFilter
     private DateTimeOffset? PublishedBefore { get; init; }
 
     /// <summary>Reads a query. An unknown value is an error, because an empty list would mislead.</summary>
-    public static Result<ArticleFilter> Parse(IQueryCollection query, TimeZoneInfo? zone = null)
+    public static Result<ArticleFilter> Parse(
+        IQueryCollection query,
+        TimeZoneInfo? zone = null,
+        SiteOptions? site = null
+    )
     {
         if (Read(query, "ids")?.Split(',').Length > MaxIds)
             return new Problem($"ids: give at most {MaxIds}, with commas between them.");
@@ -76,7 +82,7 @@ public sealed class ArticleFilter
                 ? new Problem("has: give proposals, plans, pin or originalChange.")
             : kind is not null && known is null
                 ? new Problem($"kind: give one of {string.Join(", ", Enum.GetNames<ArticleKind>())}.")
-            : new ArticleFilter(query)
+            : new ArticleFilter(query, site)
             {
                 IsNewestFirst = order == "newest",
                 Has = has,
