@@ -1,6 +1,7 @@
 using System.Text;
 using AngleSharp.Dom;
 using Broadsheet.Contracts;
+using Broadsheet.Text.Charts;
 
 namespace Broadsheet.Text.Html;
 
@@ -17,6 +18,7 @@ internal class HtmlBlockWriter
     private readonly Omissions omissions;
     private bool isInAside;
     private bool isInFigure;
+    private readonly bool takesCharts;
     private bool takesPaywall;
     private int depth;
 
@@ -24,6 +26,7 @@ internal class HtmlBlockWriter
     {
         this.omissions = omissions;
         takesPaywall = !isForId;
+        takesCharts = !isForId;
         structure = new HtmlStructure(root);
         inline = new HtmlInlineWriter(page, structure, omissions, isForId);
         inline.FindNotes(root);
@@ -386,17 +389,18 @@ internal class HtmlBlockWriter
                 WriteContent(cell, compact: false);
             return;
         }
-        WriteElement("table", "", () =>
+        var chart = takesCharts ? ChartMarkup.WriteTableAttributes(table) : "";
+        WriteElement("table", chart, () =>
         {
             if (parts.Find(part => part.NodeName == "CAPTION") is { } caption)
                 WriteElement("caption", HtmlInlineWriter.DirectionAndLanguage(caption), () =>
                     WriteContent(caption, compact: true)
                 );
-            WriteRows(rows);
+            WriteRows(rows, isChart: chart != "");
         });
     }
 
-    private void WriteRows(List<IElement> rows)
+    private void WriteRows(List<IElement> rows, bool isChart)
     {
         var spans = new RowSpans(rows);
         WriteGroup("thead", 0, spans.HeadRows);
@@ -411,19 +415,20 @@ internal class HtmlBlockWriter
             {
                 body.Append("<tr>");
                 foreach (var cell in RowSpans.ListCells(rows[row]))
-                    WriteCell(cell, spans.CountRows(cell, row));
+                    WriteCell(cell, spans.CountRows(cell, row), isChart);
                 body.Append("</tr>");
             }
             body.Append("</").Append(name).Append('>');
         }
     }
 
-    private void WriteCell(IElement cell, int rowSpan)
+    private void WriteCell(IElement cell, int rowSpan, bool isChart)
     {
         body.Append('<')
             .Append(cell.LocalName)
             .Append(HtmlInlineWriter.NumberAttribute(cell, "colspan", 2, RowSpans.MaxColumns))
             .Append(rowSpan > 1 ? $" rowspan=\"{rowSpan}\"" : "")
+            .Append(isChart ? ChartMarkup.WriteCellAttributes(cell) : "")
             .Append('>');
         WriteContent(cell, compact: true);
         body.Append("</").Append(cell.LocalName).Append('>');

@@ -5,6 +5,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using Broadsheet.Contracts;
+using Broadsheet.Text.Charts;
 using Ganss.Xss;
 
 namespace Broadsheet.Text.Html;
@@ -100,6 +101,11 @@ public static partial class HtmlCleaner
                 "type",
                 "value",
                 "open",
+                ChartMarkup.Kind,
+                ChartMarkup.Unit,
+                ChartMarkup.Source,
+                ChartMarkup.Colour,
+                ChartMarkup.Omit,
             },
             AllowedSchemes = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { "http", "https", "mailto", "tel" },
             UriAttributes = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { "href", "src", "cite" },
