@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Charts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Sponsors;
 using Broadsheet.Rendering.Views;
@@ -77,7 +78,7 @@ internal static class FeedBodyWriter
                 FigureCaptions.CompletePlainly(
                     Paywall.RemoveMarker(
                         PaidLinks.Mark(
-                            FeedPlayers.ReplacePlaced(site, article, WithAbsoluteNoteLinks(site, article)),
+                            FeedPlayers.ReplacePlaced(site, article, WriteTables(site, article)),
                             article,
                             site
                         )
@@ -104,6 +105,9 @@ internal static class FeedBodyWriter
     public static UiStrings FindStrings(SiteOptions site, Article article) =>
         PublicationProfile.For(site).FindStrings(article.Language)
         ?? PublicationProfile.For(site).EditionOf(article).Strings;
+
+    private static string WriteTables(SiteOptions site, Article article) =>
+        ChartView.ToTables(WithAbsoluteNoteLinks(site, article), FindStrings(site, article));
 
     // Links to notes in the text lead nowhere in a feed reader, so they lead to the article's page.
     private static string WithAbsoluteNoteLinks(SiteOptions site, Article article) =>

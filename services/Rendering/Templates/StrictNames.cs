@@ -13,6 +13,8 @@ internal static class StrictNames
         ["account-signup"] = ["is_chosen"],
         ["audio"] = ["credit", "light_url"],
         ["cancel"] = ["id"],
+        ["chart-bars"] = ["is_marked", "is_sample"],
+        ["chart-lines"] = ["dots"],
         ["comments-contact"] = ["is_required"],
         ["comments-report"] = ["is_required"],
         ["directory"] = ["topics", "entries"],

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Charts;
 using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
@@ -81,6 +82,10 @@ internal static class ArticleView
             [
                 LivePostsView.IsShown(article, related.Posts) ? LivePostsView.Style : teaserStyle,
                 responses.IsEmpty ? null : CommentLinks.Style,
+                // An open page may get a post with a chart.
+                LivePostsView.IsShown(article, related.Posts)
+                    ? ChartView.Style
+                    : ChartView.FindStyle(text),
             ],
             Subscription = context.IsPreview ? null : LiveSubscription.Create(article),
             Model = CreateModel(article, context, strings) with

@@ -2,9 +2,11 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Charts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Languages;
+using Broadsheet.Text.Charts;
 
 namespace Broadsheet.Rendering.Views;
 
@@ -54,6 +56,13 @@ internal static partial class BodyView
             {
                 result.Append(embedded.Card.ToString());
                 position = embedded.End;
+                continue;
+            }
+            if (body.AsSpan(open).StartsWith(ChartMarkup.Start))
+            {
+                position = FindEndOfTable(body, open);
+                var chart = ChartView.Render(body[open..position], RenderTable, language, strings);
+                result.Append(chart.ToString());
                 continue;
             }
             switch (name)
@@ -130,7 +139,24 @@ internal static partial class BodyView
         var html = result.Append(body, position, body.Length - position).ToString();
         // Removes elements that contained only a removed picture: a link without text is worse than none.
         return SafeHtml.FromTrusted(hasRemovedPicture ? Empty().Replace(Empty().Replace(html, ""), "") : html);
+
+        SafeHtml RenderTable(string table) => Render(table, strings, pictures, language);
     }
+
+    /// <summary>The tables of a sanitised body, which has none within another.</summary>
+    public static IEnumerable<string> ListTables(string body)
+    {
+        var start = body.IndexOf("<table", StringComparison.Ordinal);
+        while (start >= 0)
+        {
+            var end = FindEndOfTable(body, start);
+            yield return body[start..end];
+            start = body.IndexOf("<table", end, StringComparison.Ordinal);
+        }
+    }
+
+    private static int FindEndOfTable(string body, int start) =>
+        body.IndexOf("</table>", start, StringComparison.Ordinal) + "</table>".Length;
 
     /// <summary>
     /// Makes links to the site's own pages relative, so that readers of a mirror stay on it: they may be unable to

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Charts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Site;
@@ -27,6 +28,7 @@ internal static class HousePageView
                         : BodyView.Excerpt(page.Body.ToString(), DescriptionLength)
                 ),
             Frames = page.Frames,
+            Styles = [ChartView.FindStyle(page.Body)],
             Path = page.Path,
             Translations = FindTranslations(context, page),
             Model = new StaticPageModel

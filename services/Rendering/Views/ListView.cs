@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Charts;
 using Broadsheet.Rendering.Fronts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
@@ -62,6 +63,7 @@ internal static class ListView
                         .Replace("{site}", context.Edition.Name, StringComparison.Ordinal),
             Path = leaf.OwnAddress(list.Path),
             Feed = list.Path + "/feed.xml",
+            Styles = [ChartView.FindStyle(introduction)],
             Section = list.Section?.Address,
             Subscription =
                 leaf.Number is null && !context.IsPreview ? LiveSubscription.Create(list.Tag, context.Edition) : null,
