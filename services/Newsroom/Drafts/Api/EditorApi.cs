@@ -56,6 +56,13 @@ internal static class EditorApi
         api.MapPost("/clean", (HttpRequest request, IOptions<SiteOptions> site) =>
             JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste, site.Value)))
         );
+        api.MapPost("/chart", (HttpRequest request, IOptions<SiteOptions> site, UiText text) =>
+            JsonBody.HandleAsync<ChartOrder>(request, order =>
+                Task.FromResult(
+                    ChartCheck.Run(order.Html ?? "", order.Language ?? site.Value.Language, text).ToResult()
+                )
+            )
+        );
         api.MapGet("/latest", async (IngestionClient ingestion) =>
             (await ingestion.Articles.ListAsync(new(100, ArticleStates.Published))).ToResult()
         );
@@ -138,6 +145,8 @@ internal static class EditorApi
             )
             .Then<object>(body => new { body.Html, body.Changes })
             .ToResult();
+
+    internal sealed record ChartOrder(string? Html, string? Language);
 
     internal sealed record Paste(string? Html, string? Markdown);
 }

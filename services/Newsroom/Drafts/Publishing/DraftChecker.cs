@@ -3,6 +3,8 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site;
+using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
@@ -14,6 +16,7 @@ internal sealed class DraftChecker(
     QuickFixes fixes,
     Actor actor,
     UiText text,
+    IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
@@ -23,7 +26,7 @@ internal sealed class DraftChecker(
         var check = new PublishCheck(
             draft.Version,
             [
-                .. DraftChecklist.Check(draft, actor, text),
+                .. DraftChecklist.Check(draft, actor, text, site.Value.Language),
                 .. siteChecklist.Check(draft),
                 .. await siteChecklist.CheckFilesAsync(draft),
                 .. await siteChecklist.CheckCopyAsync(draft),

@@ -4,6 +4,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site.Terms;
 using Broadsheet.Text;
+using Broadsheet.Text.Charts;
 using Broadsheet.Text.Html;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
@@ -31,9 +32,10 @@ internal static class DraftChecklist
         ("metaDescription", 1, 500),
     ];
 
-    public static IEnumerable<ChecklistItem> Check(Draft draft, Actor actor, UiText text)
+    public static IEnumerable<ChecklistItem> Check(Draft draft, Actor actor, UiText text, string siteLanguage)
     {
         var article = DraftArticle.Parse(draft.Article);
+        var language = DraftArticle.GetText(article["language"]) ?? siteLanguage;
         var headline = DraftArticle.GetText(article["headline"]);
         if (string.IsNullOrWhiteSpace(headline))
             yield return new(text["check.headline"], "headline", true);
@@ -46,7 +48,7 @@ internal static class DraftChecklist
             && draft is { ArticleId: null, IsPage: false }
         )
             yield return new(text["check.body"], "body", true);
-        foreach (var item in CheckLimits(article, text).Concat(CheckPictures(article, text)))
+        foreach (var item in CheckLimits(article, text).Concat(CheckBody(article, language, text)))
             yield return item;
         if (draft.Comments.Count(comment => comment is { Parent: null, IsResolved: false }) is > 0 and var open)
             yield return new(text["check.comments", open], "comments", false);
@@ -92,8 +94,7 @@ internal static class DraftChecklist
         }
     }
 
-    // An empty alt says that a person has marked the picture as decorative.
-    private static IEnumerable<ChecklistItem> CheckPictures(JsonObject article, UiText text)
+    private static IEnumerable<ChecklistItem> CheckBody(JsonObject article, string language, UiText text)
     {
         var body = DraftArticle.GetText(article["body"]) ?? "";
         var parsed = ReadingBudget.Run(ParsingBudget, () =>
@@ -104,6 +105,9 @@ internal static class DraftChecklist
             yield return new(text.Translate(parsed.Problem!).Detail, "body", true);
             yield break;
         }
+        foreach (var chart in ChartReader.ReadAll(page, language).Where(chart => chart.Doubts.Count > 0))
+            yield return new(text["check.chart", ChartCheck.Describe(chart.Doubts[0], text)], "body", false);
+        // An empty alt says that a person has marked the picture as decorative.
         var images = page.QuerySelectorAll("img");
         if (
             DraftArticle.GetPictures(article).FirstOrDefault() is { } lead

@@ -55,6 +55,7 @@ async function openEditor(): Promise<void> {
     pickDocument: () => pickMedia('document').then(picked => picked && toDownload(picked)),
     recordings: start.draft.isPage ? undefined : createRecordingHost(start),
     clean: paste => request('POST', '/clean', paste),
+    readChart: (html, language) => request('POST', '/chart', { html, language }),
     searchArticles: words => searchArticles(start.siteUrl, words),
     comment: (from, to) => comments.begin(from, to),
   };

@@ -6,6 +6,7 @@ import type { Node } from 'prosemirror-model';
 import { EditorState, type Plugin, type Transaction } from 'prosemirror-state';
 import { EditorView } from 'prosemirror-view';
 import { create } from './dom';
+import { doubtfulCells } from './editing/charts';
 import { tabFromCursor } from './editing/focus';
 import { footnoteNumbers } from './editing/footnotes';
 import { listKeymaps } from './editing/keys';
@@ -21,6 +22,7 @@ import { askForComment, askForLink } from './menus/prompts';
 import { toolbar } from './menus/toolbar';
 import { getText } from './model/parts';
 import { listMediaViews } from './views/mediaViews';
+import { createTableView } from './views/tableView';
 import { listTextViews } from './views/textViews';
 
 interface TextEditorOptions {
@@ -61,6 +63,7 @@ export function createTextEditor(place: HTMLElement, options: TextEditorOptions)
     history(),
     pasteAndDrop(host),
     pendingPlaces,
+    doubtfulCells,
     fieldSelection,
     footnoteNumbers(host),
     dropCursor({ color: false, width: 2, class: 'text-drop' }),
@@ -71,7 +74,7 @@ export function createTextEditor(place: HTMLElement, options: TextEditorOptions)
     { mount: text },
     {
       state: EditorState.create({ doc, plugins }),
-      nodeViews: { ...listTextViews(host), ...listMediaViews(host) },
+      nodeViews: { ...listTextViews(host), ...listMediaViews(host), table: createTableView(host) },
       attributes(state) {
         const given = getText(state.doc, 'language');
         const lang = given && given !== 'und' ? given : document.documentElement.lang;

@@ -65,6 +65,19 @@ export interface RecordingHost {
   createPreview(id: string, kind: 'video' | 'audio'): Preview;
 }
 
+/** A cell of a table, by its row and its place in that row. */
+export interface CellPlace {
+  row: number;
+  index: number;
+  text: string;
+}
+
+/** The way in which the site reads a table's chart. A doubt without a cell is about the whole table. */
+export interface ChartReading {
+  headings: CellPlace[];
+  doubts: { cell?: CellPlace | null; message: string }[];
+}
+
 /** The services that a paste from another program needs. */
 export type PasteHost = Pick<TextHost, 't' | 'upload' | 'clean' | 'notify'>;
 
@@ -83,6 +96,7 @@ export interface TextHost {
   searchArticles(words: string): Promise<{ headline: string; url: string }[]>;
   /** Converts foreign HTML or Markdown to the subset of a body. `changes` says what was left out. */
   clean(paste: { html: string } | { markdown: string }): Promise<{ html: string; changes: string[] }>;
+  readChart(html: string, language: string | null): Promise<ChartReading>;
   /** Starts a comment on a passage. A page without comments leaves it out. */
   comment?(from: number, to: number): void;
   /** The access level that a new paywall gives a free article. A text that cannot be restricted has none. */

@@ -3,6 +3,7 @@ import type { MarkType } from 'prosemirror-model';
 import { wrapInList } from 'prosemirror-schema-list';
 import type { Command, EditorState } from 'prosemirror-state';
 import { createEmpty, createTable, insert, isHeading, isQuote, toggleHeading, toggleQuote } from '../editing/blocks';
+import { openChart } from '../editing/charts';
 import { chooseDocument } from '../editing/documents';
 import { insertFootnote } from '../editing/footnotes';
 import { removeLink } from '../editing/links';
@@ -112,6 +113,7 @@ export function listTools(host: TextHost): Record<'text' | 'link' | 'table', Too
   const keys = (names: string) => describeKeys(host, names);
   const link: Entry = { ...markEntry('link', marks.link), icon: 'link', command: askForLink(host), hint: keys('K') };
   const comment: Entry = { name: 'comment', icon: 'comment', command: askForComment(host), hint: keys('Alt+M') };
+  const chart: Entry = { name: 'chart', command: openChart };
   const table = Object.entries(tableCommands).map(([name, command]) => ({ name, command }));
   return {
     text: {
@@ -145,6 +147,6 @@ export function listTools(host: TextHost): Record<'text' | 'link' | 'table', Too
       ],
       more: [],
     },
-    table: { label: host.t('text.table'), buttons: table.slice(0, 2), more: table.slice(2) },
+    table: { label: host.t('text.table'), buttons: [...table.slice(0, 2), chart], more: table.slice(2) },
   };
 }

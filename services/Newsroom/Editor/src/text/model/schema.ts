@@ -29,6 +29,10 @@ export const panelFields = [
 
 const direction = ['dir', 'lang'];
 
+// See ChartMarkup.cs.
+const chartAttributes = ['data-chart', 'data-unit', 'data-source'];
+const chartCellAttributes = ['data-colour', 'data-omit'];
+
 /** A node that is one element of a body, with the same attributes. */
 function element(tag: string, names: string[], spec: NodeSpec): NodeSpec {
   return {
@@ -75,9 +79,23 @@ function cell(tag: 'td' | 'th'): NodeSpec {
       colspan: { default: 1, validate: 'number' },
       rowspan: { default: 1, validate: 'number' },
       colwidth: { default: null },
+      ...textAttributes(chartCellAttributes),
     },
-    parseDOM: [{ tag, getAttrs: dom => ({ colspan: span(dom, 'colspan', 100), rowspan: span(dom, 'rowspan', 1000) }) }],
-    toDOM: ({ attrs }) => [tag, { colspan: written(attrs.colspan), rowspan: written(attrs.rowspan) }, 0],
+    parseDOM: [
+      {
+        tag,
+        getAttrs: dom => ({
+          colspan: span(dom, 'colspan', 100),
+          rowspan: span(dom, 'rowspan', 1000),
+          ...readAttributes(dom, chartCellAttributes),
+        }),
+      },
+    ],
+    toDOM: ({ attrs }) => [
+      tag,
+      { ...attrs, colspan: written(attrs.colspan), rowspan: written(attrs.rowspan), colwidth: null },
+      0,
+    ],
   };
 }
 
@@ -176,11 +194,11 @@ const nodes = {
     isolating: true,
     allowGapCursor: false,
   }),
-  table: element('table', [], {
+  table: element('table', chartAttributes, {
     content: 'row+',
     tableRole: 'table',
     isolating: true,
-    toDOM: () => ['table', ['tbody', 0]],
+    toDOM: node => ['table', node.attrs, ['tbody', 0]],
   }),
   row: {
     content: '(cell | headerCell)*',

@@ -114,16 +114,16 @@ function writeFigure(figure: Node, notes: NoteNumbers): string {
     : writeContent(caption, notes);
 }
 
-function writeTable(caption: Node, table: Node, notes: NoteNumbers): string {
+export function writeTable(caption: Node, table: Node, notes: NoteNumbers): string {
   const writeCell = (cell: Node) => {
     const tag = cell.type.spec.tag as string;
-    const spans = Object.entries(cell.attrs).filter(([, span]) => typeof span === 'number' && span > 1);
-    return `${startTag(tag, Object.fromEntries(spans))}${writeCompact(cell, notes)}</${tag}>`;
+    const given = Object.entries(cell.attrs).filter(([name, value]) => name !== 'colwidth' && value !== 1);
+    return `${startTag(tag, Object.fromEntries(given))}${writeCompact(cell, notes)}</${tag}>`;
   };
   const rows = table.children.map(row => `<tr>${row.children.map(writeCell).join('')}</tr>`);
   const head = rows.splice(0, countHeadRows(table));
   const title = wrap('caption', caption.attrs, writeCompact(caption, notes));
-  return wrap('table', {}, title + wrap('thead', {}, head.join('')) + wrap('tbody', {}, rows.join('')));
+  return wrap('table', table.attrs, title + wrap('thead', {}, head.join('')) + wrap('tbody', {}, rows.join('')));
 }
 
 // A browser ends each span with the head, so the head takes the rows that its cells were merged with.

@@ -14,7 +14,7 @@ export interface Owner {
   getPos(): number | undefined;
 }
 
-const controls = 'input, button, label, video, audio';
+const controls = 'input, select, button, label, video, audio';
 
 /** The parts of a node view that keep ProseMirror out of its fields and buttons. */
 export function guardControls(contentDOM?: HTMLElement): Pick<NodeView, 'stopEvent' | 'ignoreMutation'> {
