@@ -109,6 +109,8 @@ internal static partial class ArticleComparison
             AlsoFrom = [],
             AlsoAs = [],
             FormerUrls = null,
+            RelatedIds = null,
+            Alert = null,
             // A site that moves has not changed its articles.
             Source = article.Source with
             {

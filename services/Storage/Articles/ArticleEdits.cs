@@ -68,22 +68,25 @@ internal static class ArticleEdits
         if (change.IsDesk && fields.Contains(ArticleMerge.Status) && current.StatusBeforeOrder is not null)
             current = KeepByDesk(current, now) with { StatusBeforeOrder = change.To.Status };
         var merged = ArticleMerge.Merge(current.Article, change.From, change.To, fields);
+        var before = current.Article;
+        var isSame = HasSame(before);
+        if (isSame && ReferenceEquals(ArticleComparison.TakeDecorationMarks(before, merged), before))
+            return current;
+        // An alert about an agency's story must not stop its updates.
+        var isAlertOnly = merged.Alert != before.Alert && HasSame(before with { Alert = merged.Alert });
+        var arranged = before with { Template = merged.Template, RelatedIds = merged.RelatedIds, Alert = merged.Alert };
         // Readers would look for a change in the story.
-        var isLayoutOnly =
-            merged.Template != current.Article.Template
-            && ArticleComparison.HasSameContent(current.Article with { Template = merged.Template }, merged);
-        return
-            ArticleComparison.HasSameContent(current.Article, merged)
-            && ReferenceEquals(ArticleComparison.TakeDecorationMarks(current.Article, merged), current.Article)
-            ? current
-            : (change.IsDesk ? KeepByDesk(current, now) : current).Change(
-                merged with
-                {
-                    Updated = now > merged.Updated && !isLayoutOnly ? now : merged.Updated,
-                },
-                change.By,
-                change.Note
-            );
+        var isLayoutOnly = !isSame && HasSame(arranged);
+        return (change.IsDesk && !isAlertOnly ? KeepByDesk(current, now) : current).Change(
+            merged with
+            {
+                Updated = now > merged.Updated && !isLayoutOnly ? now : merged.Updated,
+            },
+            change.By,
+            change.Note
+        );
+
+        bool HasSame(Article other) => ArticleComparison.HasSameContent(other, merged);
     }
 
     /// <summary>

@@ -115,6 +115,7 @@ internal static class ChangeEffects
                 ("noIndex", current.NoIndex is not null && stated.NoIndex is null),
                 ("sponsoredBy", current.SponsoredBy is not null && stated.SponsoredBy is null),
                 ("template", current.Template is not null && stated.Template is null),
+                ("relatedIds", current.RelatedIds is not null && stated.RelatedIds is null),
                 ("unpublishAt", current.UnpublishAt is not null && stated.UnpublishAt is null),
                 ("section", !current.Section.SequenceEqual(stated.Section)),
             }

@@ -41,6 +41,8 @@ internal static class ArticleDocument
             Template = article.Template,
             UnpublishAt = article.UnpublishAt,
             TranslationOf = article.TranslationOf,
+            RelatedIds = article.RelatedIds,
+            Alert = article.Alert,
 
             Source = new SourceRequest
             {

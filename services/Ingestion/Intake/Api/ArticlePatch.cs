@@ -48,6 +48,8 @@ internal static class ArticlePatch
         ["template"] = (current, patched) => current with { Template = patched.Template },
         ["unpublishAt"] = (current, patched) => current with { UnpublishAt = patched.UnpublishAt },
         ["translationOf"] = (current, patched) => current with { TranslationOf = patched.TranslationOf },
+        ["relatedIds"] = (current, patched) => current with { RelatedIds = patched.RelatedIds },
+        ["alert"] = (current, patched) => current with { Alert = patched.Alert },
         ["status"] = (current, patched) => current with { Status = patched.Status },
         ["source"] = (current, patched) => current with { Source = patched.Source with { Id = current.Source.Id } },
         ["notes"] = (current, patched) => current with { Notes = patched.Notes },
@@ -123,6 +125,7 @@ internal static class ArticlePatch
             FirstPublished = sent.FirstPublished ?? current.FirstPublished,
             FormerUrls = sent.FormerUrls ?? current.FormerUrls,
             TranslationOf = sent.TranslationOf ?? current.TranslationOf,
+            Alert = sent.Alert ?? current.Alert,
             Unknown = null,
         };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));

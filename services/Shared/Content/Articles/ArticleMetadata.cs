@@ -13,6 +13,7 @@ public static class ArticleMetadata
     private const int MaxSponsor = 120;
     private const int MaxTemplate = 80;
     private const int MaxAlt = 2_000;
+    private const int MaxRelated = 8;
 
     /// <summary>The fields that cannot be used, each with a sentence that says what to give.</summary>
     public static IEnumerable<(string Field, string Remedy)> ListFaults(ArticleDraft draft)
@@ -23,6 +24,8 @@ public static class ArticleMetadata
             yield return ("sharePicture", "Give the mediaId of a picture in the media library.");
         if (draft.TranslationOf is { } original && !IsValid(original))
             yield return ("translationOf", "Give the id and the version of an article.");
+        if (!AreIds(draft.RelatedIds))
+            yield return ("relatedIds", $"Give the ids of at most {MaxRelated} articles.");
     }
 
     /// <summary>The draft with its fields for search engines cleaned. Static pages have these too.</summary>
@@ -36,6 +39,14 @@ public static class ArticleMetadata
             Template = Cut("template", draft.Template, MaxTemplate),
             CanonicalUrl = WebAddress.Resolve(draft.CanonicalUrl)?.AbsoluteUri,
             NoIndex = draft.NoIndex is true ? true : null,
+            Alert = draft.Alert is { } alert
+                ? alert with
+                {
+                    Title = Cut("alert.title", alert.Title, ArticleAlert.MaxTitle),
+                    Text = Cut("alert.text", alert.Text, ArticleAlert.MaxText),
+                    At = alert.At?.ToUniversalTime().TruncateToMilliseconds(),
+                }
+                : null,
         };
 
         string? Cut(string field, string? text, int length)
@@ -78,9 +89,14 @@ public static class ArticleMetadata
                     ? new() { MediaId = picture.MediaId, Alt = PlainText.ToLine(picture.Alt, MaxAlt) }
                     : null,
             UnpublishAt = draft.UnpublishAt?.TruncateToMilliseconds(),
+            RelatedIds = draft.RelatedIds is [_, ..] ids && AreIds(ids) ? [.. ids.Distinct()] : null,
+            Alert = draft.Alert == new ArticleAlert() ? null : draft.Alert,
             TranslationOf = draft.TranslationOf is { } original && IsValid(original) ? original : null,
         };
     }
+
+    private static bool AreIds(IReadOnlyList<string>? ids) =>
+        ids is null || (ids.Count <= MaxRelated && ids.All(OriginalLink.IsId));
 
     private static bool IsValid(OriginalLink original) => original.Version > 0 && OriginalLink.IsId(original.Id);
 }

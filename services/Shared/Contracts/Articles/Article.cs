@@ -146,6 +146,12 @@ public sealed record Article : ExtensibleRecord
     /// <summary>The article that this one translates; absent for an original.</summary>
     public OriginalLink? TranslationOf { get; init; }
 
+    /// <summary>Ids of the articles that an editor has named as related; absent if none.</summary>
+    public IReadOnlyList<string>? RelatedIds { get; init; }
+
+    /// <summary>The desk's choices for its push notification; absent for the usual one.</summary>
+    public ArticleAlert? Alert { get; init; }
+
     /// <summary>The uploaded documents that the body links to; absent if none. Storage lists them.</summary>
     public IReadOnlyList<LinkedDocument>? Documents { get; init; }
 

@@ -109,6 +109,10 @@ public sealed record ArticleDraft
 
     public OriginalLink? TranslationOf { get; init; }
 
+    public IReadOnlyList<string>? RelatedIds { get; init; }
+
+    public ArticleAlert? Alert { get; init; }
+
     public string? SourceName { get; init; }
 
     /// <summary>

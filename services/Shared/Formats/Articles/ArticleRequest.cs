@@ -12,7 +12,7 @@ namespace Broadsheet.Formats.Articles;
 /// </summary>
 public sealed record ArticleRequest
 {
-    // Release 0.3 ignored these, so it accepted articles with any value in them.
+    // Earlier releases ignored these, so they accepted articles with any value in them.
     private static readonly string[] ForgivenFields =
     [
         "metaTitle",
@@ -24,6 +24,8 @@ public sealed record ArticleRequest
         "template",
         "unpublishAt",
         "translationOf",
+        "relatedIds",
+        "alert",
     ];
 
     /// <summary>
@@ -170,6 +172,12 @@ public sealed record ArticleRequest
     /// <summary>The article that this one translates, and the version that it follows.</summary>
     public OriginalLink? TranslationOf { get; init; }
 
+    /// <summary>Ids of up to 8 articles that its page lists as related, before those that the site finds.</summary>
+    public IReadOnlyList<string>? RelatedIds { get; init; }
+
+    /// <summary>Rewords, withholds or delays its push notification. It stays if left out.</summary>
+    public ArticleAlert? Alert { get; init; }
+
     /// <summary>The publication or agency that the article comes from; by default the site itself.</summary>
     public SourceRequest? Source { get; init; }
 
@@ -282,6 +290,8 @@ public sealed record ArticleRequest
             Template = Template,
             UnpublishAt = UnpublishAt,
             TranslationOf = TranslationOf,
+            RelatedIds = RelatedIds,
+            Alert = Alert,
             SourceName = Source?.Name,
             Address = Source?.Address,
             Rights = Source?.Rights,

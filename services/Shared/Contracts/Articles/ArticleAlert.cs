@@ -1,0 +1,22 @@
+namespace Broadsheet.Contracts;
+
+/// <summary>The desk's choices for an article's push notification. No device gets it twice.</summary>
+public sealed record ArticleAlert : ExtensibleRecord
+{
+    public const int MaxTitle = 140;
+    public const int MaxText = 240;
+
+    /// <summary>True if no device is to be notified, even of breaking news.</summary>
+    public bool? IsWithheld { get; init; }
+
+    /// <summary>The title, as plain text of at most 140 characters; by default the headline.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>The text, as plain text of at most 240 characters; by default the standfirst.</summary>
+    public string? Text { get; init; }
+
+    /// <summary>
+    /// Time at which it is sent, if that is after the article comes out. A time more than 30 minutes ago sends nothing.
+    /// </summary>
+    public DateTimeOffset? At { get; init; }
+}
