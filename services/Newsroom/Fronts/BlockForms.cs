@@ -23,6 +23,11 @@ internal sealed class BlockForms(
     UiText text
 )
 {
+    /// <summary>The name under which the newsroom offers a chosen story's table, as if it were a source.</summary>
+    public const string Table = "Table";
+
+    public static string GetKind(FrontBlock block) => block.Table is null ? block.Source.ToString() : Table;
+
     /// <summary>Identifies a block in a draft. Equal blocks are numbered.</summary>
     public static string GetKey(IReadOnlyList<FrontBlock> blocks, int index)
     {
@@ -38,7 +43,7 @@ internal sealed class BlockForms(
         var block = key is null ? Create(source) : front.Blocks.ElementAtOrDefault(FindIndex(front, key));
         return block is null
             ? PageResults.Error(new(text["blocks.gone"], StatusCodes.Status404NotFound))
-            : Render(front, block, key ?? "");
+            : Render(front, block, new(key ?? "", ListKeys(front)));
     }
 
     public async Task<IResult> SubmitAsync(string id, IFormCollection fields)
@@ -46,12 +51,12 @@ internal sealed class BlockForms(
         if (Read(fields) is not { } block)
             return PageResults.Error(new(text["error.notFound"]));
         var key = fields.GetText("key");
-        var words = fields.GetText("q");
+        var state = new BlockFormState(key, fields.GetText("seen").Split(' ')) { Words = fields.GetText("q") };
         var found = await overviews.FindAsync(id);
         if (found.Value is not { } front)
             return PageResults.Error(found.Problem!);
         if (!fields.ContainsKey("save"))
-            return Render(front, block, key, words);
+            return Render(front, block, state);
 
         var blocks = front.Blocks.ToList();
         var index = FindIndex(front, key);
@@ -60,24 +65,59 @@ internal sealed class BlockForms(
         else if (key == "")
             blocks.Add(block);
         else
-            return Render(front, block, "", words, new(text["blocks.conflict"], StatusCodes.Status409Conflict));
+            return RenderConflict(front, block, state);
 
         if (block.ArticleIds.Count > FrontBlock.MaxCount)
-            return Render(front, block, key, words, new(text["blocks.tooMany", FrontBlock.MaxCount]));
+            return Render(front, block, state, new(text["blocks.tooMany", FrontBlock.MaxCount]));
         var saved = await api.Fronts.SetDraftAsync(id, front.Draft, blocks, front.Version);
         if (!saved.Ok)
-            return Render(front, block, key, words, saved.Problem);
+            return Render(front, block, state, saved.Problem);
         await audit.RecordAsync(actor, "front.changed", "/" + FrontId.GetAddress(id), FrontLinks.GetUrl(id));
         return Results.Redirect(FrontLinks.GetUrl(id) + "?done=blockSaved#front-blocks");
+    }
+
+    private static List<string> ListKeys(FrontReport front) =>
+        [.. front.Blocks.Select((_, index) => GetKey(front.Blocks, index))];
+
+    // The colleague's version is the nearest block of the same kind that the form has not seen.
+    private IResult RenderConflict(FrontReport front, FrontBlock block, BlockFormState state)
+    {
+        var keys = ListKeys(front);
+        var place = state.Seen.ToList().IndexOf(state.Key);
+        var index = Enumerable
+            .Range(0, keys.Count)
+            .Where(other =>
+                place >= 0 && !state.Seen.Contains(keys[other]) && GetKind(front.Blocks[other]) == GetKind(block)
+            )
+            .OrderBy(other => Math.Abs(other - place))
+            .FirstOrDefault(-1);
+        var theirs = front.Blocks.ElementAtOrDefault(index);
+        var message = theirs is null
+            ? text["blocks.conflict"]
+            : $"{FrontPage.DescribeConflict(text, front)} {text["blocks.theirs"]}";
+        return Render(
+            front,
+            block,
+            state with
+            {
+                Key = theirs is null ? "" : keys[index],
+                Seen = keys,
+                Theirs = theirs,
+            },
+            new(message, StatusCodes.Status409Conflict)
+        );
     }
 
     private static int FindIndex(FrontReport front, string key) =>
         Enumerable.Range(0, front.Blocks.Count).FirstOrDefault(index => GetKey(front.Blocks, index) == key, -1);
 
-    private static FrontBlock? Create(string? source) =>
-        Enum.TryParse<BlockSource>(source, out var known) && known is >= BlockSource.Section and <= BlockSource.Sponsor
-            ? new() { Source = known }
-            : null;
+    private static FrontBlock? Create(string? source)
+    {
+        if (source == Table)
+            return new() { Source = BlockSource.Chosen, Table = 1 };
+        var isKnown = Enum.TryParse<BlockSource>(source, out var known);
+        return isKnown && known is >= BlockSource.Section and <= BlockSource.Sponsor ? new() { Source = known } : null;
+    }
 
     private static FrontBlock? Read(IFormCollection fields)
     {
@@ -88,6 +128,11 @@ internal sealed class BlockForms(
         if (raised > 0)
             ids.Reverse(raised - 1, 2);
         var hasCount = int.TryParse(fields.GetText("count"), CultureInfo.InvariantCulture, out var count);
+        if (
+            block.Table is not null
+            && int.TryParse(fields.GetText("table"), CultureInfo.InvariantCulture, out var table)
+        )
+            block = block with { Table = table };
         return block with
         {
             Name = fields.GetText("name"),
@@ -98,20 +143,13 @@ internal sealed class BlockForms(
         };
     }
 
-    private static IResult Render(
-        FrontReport front,
-        FrontBlock block,
-        string key,
-        string words = "",
-        Problem? problem = null
-    ) =>
+    private static IResult Render(FrontReport front, FrontBlock block, BlockFormState state, Problem? problem = null) =>
         PageResults.RenderForm<BlockPage>(
             new
             {
                 Front = front,
                 Block = block,
-                Key = key,
-                Words = words,
+                State = state,
             },
             problem
         );

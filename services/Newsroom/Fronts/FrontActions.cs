@@ -98,6 +98,8 @@ internal sealed class FrontActions(
     {
         if (form.Action == "edit")
             return EditSlot([.. front.Draft], form);
+        if (form.Action == "shape")
+            return SlotMoves.Shape(front.Draft, form);
         if (form.IsAboutSlot)
             return SlotMoves.Apply(front.Draft, form);
         if (form.Action == "discard")
@@ -115,7 +117,7 @@ internal sealed class FrontActions(
             return front.Live?.Blocks ?? [];
         if (form.Action == "restore")
             return front.History.Concat(front.Planned).First(launch => launch.Number == form.Launch).Blocks;
-        if (form.IsAboutSlot || front.Blocks.ElementAtOrDefault(form.From) is not { } block)
+        if (form.IsAboutSlot || form.Action == "shape" || front.Blocks.ElementAtOrDefault(form.From) is not { } block)
             return front.Blocks;
 
         var blocks = front.Blocks.ToList();

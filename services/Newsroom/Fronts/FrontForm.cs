@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Newsroom.People;
+using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Newsroom.Fronts;
 
@@ -28,6 +29,9 @@ public sealed record FrontForm(string Action, int Version)
     /// <summary>Media id of the slot's own picture.</summary>
     public string Picture { get; init; } = "";
 
+    /// <summary>The shape for the lead; null for the usual one.</summary>
+    public FrontShape? Shape { get; init; }
+
     /// <summary>The words in the search for articles.</summary>
     public string Words { get; init; } = "";
 
@@ -45,6 +49,7 @@ public sealed record FrontForm(string Action, int Version)
             Time = form.GetText("time"),
             Headline = form.GetText("headline"),
             Picture = form.GetText("picture"),
+            Shape = Enum.TryParse<FrontShape>(form.GetText("shape"), out var shape) ? shape : null,
             Words = form.GetText("q"),
         };
 

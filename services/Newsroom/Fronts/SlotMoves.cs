@@ -5,6 +5,13 @@ namespace Broadsheet.Newsroom.Fronts;
 /// <summary>Rearranges the slots of a draft. An article that moves below the last slot leaves automatic ones.</summary>
 internal static class SlotMoves
 {
+    /// <summary>The slots after the lead has got a shape, which pins it.</summary>
+    public static List<FrontSlot> Shape(IReadOnlyList<FrontSlot> draft, FrontForm form)
+    {
+        var slots = form.Shape is null ? draft : Apply(draft, form);
+        return [.. slots.Select(slot => slot with { Shape = slot.ArticleId == form.Article ? form.Shape : null })];
+    }
+
     /// <summary>The slots after an article was added, pinned, moved or removed.</summary>
     public static List<FrontSlot> Apply(IReadOnlyList<FrontSlot> draft, FrontForm form)
     {

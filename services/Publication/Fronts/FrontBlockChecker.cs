@@ -55,6 +55,7 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             Title = PlainText.ToLine(sent.Title),
             Count = sent.Count ?? (source == BlockSource.Chosen ? FrontBlock.MaxCount : FrontBlock.DefaultCount),
             Layout = PlainText.ToLine(sent.Layout),
+            Table = sent.Table,
             ArticleIds = [.. (sent.ArticleIds ?? []).Select(id => id ?? "")],
         };
         if (source is BlockSource.Signup or BlockSource.Sponsor && above.Exists(other => other.Source == source))
@@ -71,6 +72,10 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             return new Problem($"articleIds: give at most {FrontBlock.MaxCount}, and only with the source chosen.")
                 .WithCode("tooMany", ("count", FrontBlock.MaxCount))
                 .At("articleIds");
+        if (block.Table is not null && block is not { Table: > 0, ArticleIds.Count: 1 })
+            return new Problem(
+                "table: give a number from 1, with the source chosen and one story in articleIds."
+            ).WithCode("front.table");
         var isKnown = known.Exists(other => other.Source == source && other.Name == block.Name);
         if (!isKnown && FindNameProblem(block) is { } problem)
             return problem.Prefix("name: ").At("name");

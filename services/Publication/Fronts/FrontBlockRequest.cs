@@ -31,4 +31,10 @@ internal sealed record FrontBlockRequest
 
     /// <summary>Up to 12 stories in their order, only for the source <c>Chosen</c>.</summary>
     public IReadOnlyList<string?>? ArticleIds { get; init; }
+
+    /// <summary>
+    /// With one chosen story: the number of the table or chart to show in its place, from 1. The block is left out
+    /// while that story is not public, is restricted or retracted, or lacks the table.
+    /// </summary>
+    public int? Table { get; init; }
 }

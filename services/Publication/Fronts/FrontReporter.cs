@@ -69,6 +69,7 @@ internal sealed class FrontReporter(FrontStore store, RenderingServiceClient ren
             Blocks = front.Blocks,
             ShownBlocks = preview.Value?.ShownBlocks,
             Layouts = preview.Value?.Layouts,
+            HasShapes = preview.Value?.HasShapes,
         };
     }
 

@@ -99,12 +99,15 @@ internal sealed class FrontSlotChecker(StorageClient storage, SiteRecords record
         {
             ArticleId = sent.ArticleId,
             Headline = PlainText.ToLine(sent.Headline),
+            Shape = sent.Shape,
             Until = sent.Until?.ToUniversalTime().TruncateToMilliseconds(),
         };
+        if (slot.Shape is { } shape && !Enum.IsDefined(shape))
+            return new Problem("shape: give Banner or Package, or leave it out.");
         if (slot.ArticleId is null)
-            return slot is { Headline: null, Until: null } && sent.Picture is null
+            return slot is { Headline: null, Until: null, Shape: null } && sent.Picture is null
                 ? slot
-                : new Problem("articleId: give one. An automatic slot has no headline, picture or end.");
+                : new Problem("articleId: give one. An automatic slot has no headline, picture, shape or end.");
         if (slot.Headline?.Length > FrontSlot.MaxHeadline)
             return TooLong;
         var earlier = known.FindAll(other => other.ArticleId == slot.ArticleId);

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
+using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Publication.Fronts;
 
@@ -20,6 +21,11 @@ internal sealed record FrontSlotRequest
 
     /// <summary>The picture on this front; by default the article's. Only its <c>mediaId</c> is read.</summary>
     public Picture? Picture { get; init; }
+
+    /// <summary>
+    /// <c>Banner</c> or <c>Package</c>. It applies while this slot leads the front, so it never passes to another story.
+    /// </summary>
+    public FrontShape? Shape { get; init; }
 
     /// <summary>End of the pin. A time without an offset is in the publication's zone.</summary>
     public DateTimeOffset? Until { get; init; }

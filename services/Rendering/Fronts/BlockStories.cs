@@ -13,4 +13,8 @@ internal sealed record BlockStories(
     string? List,
     IReadOnlyList<Article> Candidates,
     IReadOnlyList<Article> Articles
-);
+)
+{
+    /// <summary>The table that the block shows in place of stories.</summary>
+    public ShownTable? Table { get; init; }
+}

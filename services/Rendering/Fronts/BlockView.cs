@@ -32,7 +32,8 @@ internal static class BlockView
         {
             Title = title,
             Layout = layout,
-            Content = RenderContent(stories.Block, context),
+            Content = stories.Table?.Render(context) ?? RenderContent(stories.Block, context),
+            IsTable = stories.Table is not null,
         };
     }
 

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Rendering.Themes;
 using Broadsheet.Rendering.Views;
 using Broadsheet.Site.Fronts;
 
@@ -9,7 +10,7 @@ namespace Broadsheet.Rendering.Fronts;
 /// The slots of a front that readers may see, and their order among the automatic articles. A slot whose pin has ended
 /// or whose article is not public is left out, and those below it move up.
 /// </summary>
-internal sealed class CuratedFront
+internal sealed record CuratedFront
 {
     // Among this many articles, a section's automatic lead is the first with a picture.
     private const int CandidatesForLead = 5;
@@ -44,8 +45,33 @@ internal sealed class CuratedFront
     /// <summary>The blocks below the slots.</summary>
     public IReadOnlyList<FrontBlock> Blocks { get; init; } = [];
 
+    /// <summary>The articles that the lead names as related, if it has a shape. All are public.</summary>
+    public IReadOnlyList<Article> Linked { get; init; } = [];
+
+    private bool HasShapes { get; init; } = true;
+
     /// <summary>The pinned articles.</summary>
     public IEnumerable<Article> Articles => slots.Select(slot => slot.Article).OfType<Article>();
+
+    /// <summary>The front without what a theme's template cannot show.</summary>
+    public CuratedFront FitTo(Theme theme, string template) =>
+        this with
+        {
+            Blocks = theme.GetLayouts(template).Count > 0 ? Blocks : [],
+            HasShapes = theme.HasShapes(template),
+        };
+
+    /// <summary>The shape of a page that this article leads. A retraction ends it.</summary>
+    public FrontShape? FindShape(Article lead) =>
+        HasShapes && !lead.IsRetracted() ? pinned.GetValueOrDefault(lead.Id)?.Shape : null;
+
+    /// <summary>Leaves the stories that editors have picked for a block to that block, unless the top would be empty.</summary>
+    public IReadOnlyList<Article> SkipPicked(IReadOnlyList<Article> articles)
+    {
+        var picked = FrontBlock.ListPicked(Blocks);
+        var others = articles.Where(article => article.Pin is not null || !picked.Contains(article.Id)).ToList();
+        return others is [] ? [.. articles.Take(1)] : others;
+    }
 
     public bool Pins(Article article) => pinned.ContainsKey(article.Id);
 
@@ -61,7 +87,7 @@ internal sealed class CuratedFront
     public IReadOnlyList<PlacedArticle> ArrangeHome(IReadOnlyList<Article> ranked, PageContext context)
     {
         var stories = Articles.Select(GetStory).ToHashSet();
-        var others = ranked
+        var others = SkipPicked(ranked)
             .Where(article => !Pins(article) && (article.Pin is not null || !stories.Contains(GetStory(article))))
             .OrderByDescending(article =>
                 // A text that is too short to show its language is most likely in the edition's.
@@ -82,7 +108,7 @@ internal sealed class CuratedFront
     /// <summary>The order of a list's first page. An automatic lead with a picture may pass newer articles.</summary>
     public IReadOnlyList<PlacedArticle> ArrangeList(IReadOnlyList<Article> newest)
     {
-        var others = newest.Where(article => !Pins(article) && article.MayBePromoted()).ToList();
+        var others = SkipPicked(newest).Where(article => !Pins(article) && article.MayBePromoted()).ToList();
         if (
             slots is [] or [(_, null), ..]
             && others.Take(CandidatesForLead).FirstOrDefault(CardView.HasPicture) is { } lead

@@ -61,7 +61,7 @@ internal sealed class FrontPreviews(
             return TypedResults.StatusCode(StatusCodes.Status503ServiceUnavailable);
         var address = FrontId.GetAddress(order.Id);
         var (edition, rest) = PublicationProfile.For(site.Value).EditionIn(address);
-        var front = await fronts.ReadPreviewAsync(order, cancellation);
+        var front = (await fronts.ReadPreviewAsync(order, cancellation)).FitTo(themes.Active, GetTemplate(order));
         // Only the whole page tells which stories are left for each block.
         var isRendered = order.NeedsPage || order.Blocks.Count > 0;
         if (FrontId.IsHome(order.Id) && rest.Length == 0)
@@ -97,6 +97,8 @@ internal sealed class FrontPreviews(
             model.ListArticlesAsync(name, 0, take, bodies: false, cancellation);
     }
 
+    private static string GetTemplate(FrontPreviewOrder order) => FrontId.IsHome(order.Id) ? "home" : "list";
+
     private IResult Describe(
         FrontPreviewOrder request,
         string name,
@@ -125,7 +127,8 @@ internal sealed class FrontPreviews(
             new FrontPreview(name, [.. places])
             {
                 ShownBlocks = page?.Blocks ?? [],
-                Layouts = themes.Active.GetLayouts(FrontId.IsHome(request.Id) ? "home" : "list"),
+                Layouts = themes.Active.GetLayouts(GetTemplate(request)),
+                HasShapes = themes.Active.HasShapes(GetTemplate(request)),
                 Html = page is null || !request.NeedsPage ? null : Encoding.UTF8.GetString(page.Content),
                 Styles = page?.Styles ?? [],
                 Scripts = page?.Scripts ?? [],

@@ -35,13 +35,24 @@ internal sealed class FrontReader(SiteRecords records, IReadModel model, Picture
     {
         List<string> ids = [.. slots.Select(slot => slot.ArticleId).OfType<string>()];
         var articles = ids.Count == 0 ? [] : await model.FindAsync(ids, cancellation);
+        var shaped = slots.Where(slot => slot.Shape is not null).Select(slot => slot.ArticleId).ToList();
+        var named = articles
+            .Where(one => shaped.Contains(one.Id))
+            .SelectMany(one => one.RelatedIds ?? [])
+            .Distinct()
+            .ToList();
+        var linked = named is [] ? [] : (await model.FindAsync(named, cancellation)).Where(IsPublic).ToList();
         // Every change of an article evicts the tag of home pages. The tag of a hidden article would give away its id.
-        var isWaiting = articles.Count(article => article.Status == ArticleStatus.Published) < ids.Count;
+        var isWaiting = articles.Count(IsPublic) + linked.Count < ids.Count + named.Count;
+        List<string> tags = [GetTag(id), .. linked.Select(PageTags.ForArticle)];
         return new([.. slots.Select(slot => slot with { Picture = pictures.Apply(slot.Picture) })], articles, now)
         {
             IsPreview = isPreview,
             Blocks = blocks,
-            Tags = isWaiting ? [GetTag(id), PageTags.Home] : [GetTag(id)],
+            Linked = linked,
+            Tags = isWaiting ? [.. tags, PageTags.Home] : tags,
         };
+
+        static bool IsPublic(Article article) => article.Status == ArticleStatus.Published;
     }
 }

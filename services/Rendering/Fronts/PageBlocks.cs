@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Charts;
 using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
@@ -23,7 +24,7 @@ internal sealed class PageBlocks(StoryReader reader, IReadModel model)
             ListModel list => list.Opening.Concat(list.Blocks).SelectMany(band => band.Cards),
             _ => [],
         };
-        return [.. cards.Select(card => card.Url)];
+        return [.. cards.Concat(FindSplash(page.Model)?.ListCards() ?? []).Select(card => card.Url)];
     }
 
     public async Task<WebPage> AddAsync(
@@ -53,17 +54,29 @@ internal sealed class PageBlocks(StoryReader reader, IReadModel model)
         {
             Model = Insert(page.Model!, filled, [.. articles.Select(article => article.Path!)]),
             Blocks = bands.ConvertAll(band => new ShownBlock(band.Title?.Name, CountContent(band))),
+            Styles =
+            [
+                .. page.Styles,
+                FrontStyle.Find(context, bands),
+                .. bands.Select(band => ChartView.FindStyle(band.Content)),
+            ],
+            HasTable = bands.Exists(band => band.IsTable),
             Tags = [.. found.Select(FindTag).OfType<string>(), .. PageTags.ForList(articles, context)],
             HasChannel = blocks.Any(block => block.Source == BlockSource.Channel),
             HasSignupBlock = blocks.Any(block => block.Source == BlockSource.Signup),
         };
     }
 
+    private static SplashModel? FindSplash(object? model) =>
+        (model as HomeModel)?.Splash ?? (model as ListModel)?.Splash;
+
     private static int CountContent(BandModel band) => band.Content.IsEmpty ? band.Cards.Count : 1;
 
     // Every change of an article evicts the tag of home pages. The tag of a hidden article would give away its id.
     private static string? FindTag(BlockStories stories)
     {
+        if (stories.Table is { } table)
+            return PageTags.ForArticle(table.Article);
         if (stories.List is { } list)
             return ListNames.PageTagOf(list);
         return stories.Articles.Count < stories.Block.ArticleIds.Count ? PageTags.Home : null;
@@ -71,12 +84,24 @@ internal sealed class PageBlocks(StoryReader reader, IReadModel model)
 
     private static object Insert(object model, List<BandModel> blocks, HashSet<string> taken)
     {
+        var splash = FindSplash(model);
+        if (splash is not null && blocks is [{ IsTable: true } table, ..])
+        {
+            splash = splash with { Block = table };
+            blocks = blocks[1..];
+        }
         if (model is HomeModel home)
-            return home with { Blocks = blocks };
+            return home with
+            {
+                Splash = splash,
+                Blocks = blocks,
+                Latest = home.ListLatestWithout?.Invoke(taken) ?? home.Latest,
+            };
         var list = (ListModel)model;
         var days = list.Days.Select(day => day with { Cards = [.. day.Cards.ExceptBy(taken, card => card.Url)] });
         return list with
         {
+            Splash = splash,
             Blocks = blocks,
             Days = [.. days.Where(day => day.Cards.Count > 0)],
             Cards = [.. list.Cards.ExceptBy(taken, card => card.Url)],

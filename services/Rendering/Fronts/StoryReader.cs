@@ -28,12 +28,19 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
             .Select((block, index) => (List: FindList(block, context), Take: block.Count + getShown(index).Count))
             .ToList();
         var lists = await ReadListsAsync(context, queries, cancellation);
-        var ids = current.SelectMany(block => block.ArticleIds).Distinct().ToList();
+        var ids = current.Where(block => block.HasStories()).SelectMany(block => block.ArticleIds).Distinct().ToList();
+        var picked = FrontBlock.ListPicked(current);
         var chosen = ids is [] ? [] : await model.FindAsync(ids, cancellation);
 
         var found = new List<BlockStories>();
         foreach (var (index, block) in current.Index())
         {
+            if (block.Table is { } number)
+            {
+                var article = await model.FindAsync(block.ArticleIds[0], cancellation);
+                found.Add(new(block, null, [], []) { Table = ShownTable.Find(article, number) });
+                continue;
+            }
             var query = queries[index];
             var shown = getShown(index);
             var candidates = lists.GetValueOrDefault(query) ?? await ReadUnlistedAsync(block);
@@ -42,7 +49,7 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
                 candidates = await model.ListArticlesAsync(
                     list,
                     0,
-                    block.Count + shown.Count + candidates.Count(Retractions.IsRetracted),
+                    block.Count + shown.Count + picked.Count + candidates.Count(Retractions.IsRetracted),
                     bodies: false,
                     cancellation
                 );
@@ -50,7 +57,10 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
             shown.UnionWith(articles.Select(article => article.Path!));
             found.Add(new(block, query.List, candidates, articles));
 
-            bool IsFree(Article article) => MayShow(block, article) && !shown.Contains(article.Path!);
+            bool IsFree(Article article) =>
+                MayShow(block, article)
+                && !shown.Contains(article.Path!)
+                && (block.Source == BlockSource.Chosen || !picked.Contains(article.Id));
         }
         return found;
 

@@ -37,7 +37,7 @@ internal sealed class ThemeLists(StoryReader reader)
         );
 
         // The tags of cards do not follow the posts of a live blog.
-        var plain = context with { LiveUpdates = new Dictionary<string, DateTimeOffset>() };
+        var plain = context with { LiveUpdates = new Dictionary<string, LiveBlogUpdate>() };
         var isFirstPage = page.Path == (list?.Path ?? page.Path);
         return page with
         {

@@ -72,8 +72,8 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     public IReadOnlyList<Article> MostRead { get; init; } = [];
 
     /// <summary>The last update of running live blogs by their ids, if the page changes with their posts.</summary>
-    public IReadOnlyDictionary<string, DateTimeOffset> LiveUpdates { get; init; } =
-        ReadOnlyDictionary<string, DateTimeOffset>.Empty;
+    public IReadOnlyDictionary<string, LiveBlogUpdate> LiveUpdates { get; init; } =
+        ReadOnlyDictionary<string, LiveBlogUpdate>.Empty;
 
     /// <summary>The tags of other services; null on pages of which those must learn nothing.</summary>
     public OutsideTags? OutsideTags => IsPreview || IsPrivate ? null : Publication.OutsideTags;

@@ -42,13 +42,14 @@ internal static class PageStyles
             context.Theme.IsBuiltIn && page.Styles.Contains(CommentLinks.Style) ? QuietLinks : null,
             context.Sponsor is null ? null : SponsorView.Style,
         ];
-        return styles.OfType<InlineStyle>().Select(style => context.Theme.IsBuiltIn ? style : style.Layered);
+        return styles.OfType<InlineStyle>().Distinct().Select(style => context.Theme.IsBuiltIn ? style : style.Layered);
     }
 
     private static InlineStyle SelectPart(PageContext context, WebPage page) =>
         page.Subject switch
         {
             _ when !context.Theme.IsBuiltIn => SelectBase(context.Theme.Version, context.Publication.BaseStyles),
+            _ when page.HasTable => context.Publication.Style,
             PageSubject.ArticlePage => context.Publication.ArticleStyle,
             PageSubject.HomePage => context.Publication.HomeStyle,
             PageSubject.CollectionPage => context.Publication.ListStyle,

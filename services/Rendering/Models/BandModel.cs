@@ -21,6 +21,8 @@ internal sealed record BandModel
     /// <summary>Small bands that stand side by side. They have the same stories as <c>cards</c>.</summary>
     public IReadOnlyList<BandModel> Columns { get; init; } = [];
 
-    /// <summary>In a block without stories: the sign-up form, a live channel or the sponsor. Required.</summary>
+    /// <summary>In a block without stories: the sign-up form, a live channel, the sponsor or a table. Required.</summary>
     public SafeHtml Content { get; init; }
+
+    internal bool IsTable { get; init; }
 }

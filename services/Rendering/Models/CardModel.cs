@@ -58,6 +58,9 @@ internal sealed record CardModel
     /// <summary>Its topics.</summary>
     public IReadOnlyList<LinkModel> Topics => ListTopics?.Invoke() ?? [];
 
+    /// <summary>On a running live blog: its last three key events, or without any its newest posts.</summary>
+    public IReadOnlyList<PostModel> Posts { get; init; } = [];
+
     // Most themes read neither, so they are made on demand.
     internal Func<List<LinkModel>>? ListSections { get; init; }
 

@@ -45,4 +45,13 @@ internal sealed record HomeModel
     /// <c>bands</c>, <c>same_story</c> and <c>most_read</c>, which are then empty.
     /// </summary>
     public IReadOnlyList<BandModel> Blocks { get; init; } = [];
+
+    /// <summary>
+    /// The lead in the editors' shape, which belongs above all else. Its stories are in no other field, and all of
+    /// <c>top</c> is then in <c>rows</c>. It is always nil in a theme that never names it.
+    /// </summary>
+    public SplashModel? Splash { get; init; }
+
+    // Blocks are filled after the top, and take some of the latest stories.
+    internal Func<IReadOnlySet<string>, IReadOnlyList<BandModel>>? ListLatestWithout { get; init; }
 }

@@ -64,4 +64,7 @@ internal sealed record ListModel
 
     /// <summary>The picture of a section or topic, in 16:9.</summary>
     public ImageModel? Picture { get; init; }
+
+    /// <summary>As on a home page. Its stories are not in <c>cards</c>.</summary>
+    public SplashModel? Splash { get; init; }
 }

@@ -160,11 +160,17 @@ internal sealed class ArticlePages(
         if (isPreview)
             context = context with { IsPreview = true, OtherAddresses = [] };
         var similar = await relatedTask;
+        var named = await FindNamedAsync(article, cancellation);
+        sameStory =
+        [
+            .. sameStory.Where(other => other.Language != article.Language || !named.Exists(one => one.Id == other.Id)),
+        ];
         var related = (similar ?? [])
             .Where(Retractions.MayBePromoted)
-            .ExceptBy(sameStory.Select(other => other.Id), other => other.Id)
-            .Take(MaxRelated)
+            .ExceptBy(sameStory.Concat(named).Select(other => other.Id), other => other.Id)
+            .Take(Math.Max(0, MaxRelated - named.Count))
             .ToList();
+        related.InsertRange(0, named);
         var newest = related.Count > 0 ? [] : await FindNewestAsync(edition, article, cancellation);
         var otherTags = sameStory
             .Select(PageTags.ForArticle)
@@ -202,8 +208,16 @@ internal sealed class ArticlePages(
                     ? [ListNames.PageTagOf(ListNames.Story(story))!]
                     : Array.Empty<string>(),
                 .. otherTags,
+                // Every change evicts this tag. That of a hidden article would give away its id.
+                .. named.Count < article.RelatedIds?.Count ? [PageTags.Home] : Array.Empty<string>(),
             ],
         };
+    }
+
+    private async Task<List<Article>> FindNamedAsync(Article article, CancellationToken cancellation)
+    {
+        var named = article.RelatedIds is [_, ..] ids ? await model.FindAsync(ids, cancellation) : [];
+        return [.. named.Where(other => other.Status == ArticleStatus.Published && other.Id != article.Id)];
     }
 
     private async Task<IReadOnlyList<Article>> FindSameStoryAsync(Article article, CancellationToken cancellation) =>

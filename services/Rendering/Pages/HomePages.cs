@@ -48,7 +48,8 @@ internal sealed class HomePages(
             return messages.Unavailable();
         front ??= await fronts.ReadLiveAsync(FrontId.ForHome(edition.Segment), cancellation);
         var theme = contexts.Theme;
-        var blocks = theme.GetLayouts("home").Count > 0 ? front.Blocks : [];
+        front = front.FitTo(theme, "home");
+        var blocks = front.Blocks;
         var hasStoryBlocks = !areBlocksEmpty && blocks.Any(block => block.HasStories());
         // Each section's list can fill its block even if all articles of the front are from that section.
         var (subsections, lists) = await model.GetHomeContentAsync(

@@ -1,5 +1,7 @@
 using Broadsheet.Contracts;
+using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Views;
 
 namespace Broadsheet.Rendering.Pages;
 
@@ -8,9 +10,10 @@ internal static class LiveBlogUpdates
 {
     // Each costs a query, and newsrooms forget to end their live blogs.
     private const int MostOnPage = 5;
+    private const int MostPosts = 3;
 
-    /// <summary>The time of the last change of the first running live blogs among the articles, by id.</summary>
-    public static async Task<IReadOnlyDictionary<string, DateTimeOffset>> FindAsync(
+    /// <summary>The last changes of the first running live blogs among the articles, by id.</summary>
+    public static async Task<IReadOnlyDictionary<string, LiveBlogUpdate>> FindAsync(
         IReadModel model,
         IEnumerable<Article> articles,
         CancellationToken cancellation
@@ -22,9 +25,24 @@ internal static class LiveBlogUpdates
             .Take(MostOnPage)
             .Select(async blog =>
             {
-                var posts = await model.ListPostsAsync(blog.Id, null, 1, 1, cancellation);
-                return (blog.Id, posts.LastChange > blog.Updated ? posts.LastChange.Value : blog.Updated);
+                var posts = await model.ListPostsAsync(blog.Id, null, MostPosts, MostPosts, cancellation);
+                var time = posts.LastChange > blog.Updated ? posts.LastChange.Value : blog.Updated;
+                return (blog.Id, new LiveBlogUpdate(time, ChoosePosts(blog, posts)));
             });
         return (await Task.WhenAll(updates)).ToDictionary();
+    }
+
+    private static List<LivePost> ChoosePosts(Article blog, LivePostList list)
+    {
+        if (blog.IsRetracted() || blog.RestrictedTo is not null)
+            return [];
+        var posts = list.KeyEvents.Count > 0 ? list.KeyEvents : list.Posts.Append(list.Pinned).OfType<LivePost>();
+        return
+        [
+            .. posts
+                .Where(post => LivePostsView.GetTitle(post) != "")
+                .OrderByDescending(post => post.Published)
+                .Take(MostPosts),
+        ];
     }
 }

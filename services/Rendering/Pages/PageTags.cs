@@ -64,7 +64,9 @@ internal static class PageTags
 
     /// <summary>Tags of the articles on a front page or in a list, and of the posts of its live blogs.</summary>
     public static IEnumerable<string> ForList(IEnumerable<Article> articles, PageContext context) =>
-        articles.Select(ForArticle).Concat(context.LiveUpdates.Keys.Select(ForPosts));
+        articles
+            .Select(ForArticle)
+            .Concat(articles.Select(article => article.Id).Where(context.LiveUpdates.ContainsKey).Select(ForPosts));
 
     /// <summary>
     /// Tag of no page: every open page of an edition subscribes to it for news of high urgency. The gateway knows it by

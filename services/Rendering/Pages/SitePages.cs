@@ -325,7 +325,8 @@ internal sealed class SitePages(
             LiveUpdates = await LiveBlogUpdates.FindAsync(model, shown, cancellation),
             IsPreview = contexts.IsPreview || front.IsPreview,
         };
-        var blocks = context.Theme.GetLayouts("list").Count > 0 ? front.Blocks : [];
+        front = front.FitTo(context.Theme, "list");
+        var blocks = front.Blocks;
         var view = ListView.Render(PageBlocks.LeaveSponsor(context, blocks), page, articles, range, front);
         view = await pageBlocks.AddAsync(context, view, blocks, cancellation);
         view = await themeLists.AddAsync(context, view, page, cancellation);

@@ -110,7 +110,7 @@ internal static class FeedBodyWriter
         ChartView.ToTables(WithAbsoluteNoteLinks(site, article), FindStrings(site, article));
 
     // Links to notes in the text lead nowhere in a feed reader, so they lead to the article's page.
-    private static string WithAbsoluteNoteLinks(SiteOptions site, Article article) =>
+    internal static string WithAbsoluteNoteLinks(SiteOptions site, Article article) =>
         article.Path is { } path
             ? article.Body.Replace("<a href=\"#", $"<a href=\"{site.AddressOf(path)}#", StringComparison.Ordinal)
             : article.Body;

@@ -118,7 +118,8 @@ internal sealed class RequiredLabels(ThemeVariables variables)
             bands.AddRange(list.Blocks);
             cards = list.Cards;
         }
-        return cards.Concat(bands.SelectMany(band => band?.Cards ?? []));
+        var splash = (variables.Home?.Splash ?? variables.List?.Splash)?.ListCards() ?? [];
+        return cards.Concat(splash).Concat(bands.SelectMany(band => band?.Cards ?? []));
     }
 
     private sealed record Story(string Url, string Headline, string? Label);

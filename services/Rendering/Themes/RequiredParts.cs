@@ -109,6 +109,7 @@ internal sealed class RequiredParts(ThemeVariables variables, string template)
             new("search.notice", variables.Search?.Notice),
             new("search.pagination", variables.Search?.Pagination),
             new("static_page.body", variables.StaticPage?.Body),
+            new("splash.block.content", (variables.Home?.Splash ?? variables.List?.Splash)?.Block?.Content),
             .. (variables.Home?.Blocks ?? variables.List?.Blocks ?? []).Select(block => new Part(
                 "block.content",
                 block.Content

@@ -9,6 +9,7 @@ namespace Broadsheet.Rendering.Themes;
 internal sealed record Theme
 {
     private readonly string[] templatesWithBlocks;
+    private readonly string[] templatesWithShapes;
     private readonly Dictionary<string, string> aliases;
 
     /// <exception cref="TemplateException">A template has a syntax error.</exception>
@@ -20,11 +21,14 @@ internal sealed record Theme
             .ToDictionary(file => file.Key, file => Encoding.UTF8.GetString(file.Value));
         Templates = sources.ToDictionary(file => file.Key, file => new TemplateFile(file.Key, file.Value));
         aliases = PartialNames.ListAliases(sources);
-        string[] fronts = ["home", "list"];
-        templatesWithBlocks = Array.FindAll(fronts, name =>
-            !Templates.ContainsKey($"templates/{name}.liquid") || Mentions(name + ".blocks")
-        );
+        templatesWithBlocks = ListFrontsWith("blocks");
+        templatesWithShapes = ListFrontsWith("splash");
         MayNestMenus = Mentions("children");
+
+        string[] ListFrontsWith(string field) =>
+            Array.FindAll<string>(["home", "list"], name =>
+                !Templates.ContainsKey($"templates/{name}.liquid") || Mentions($"{name}.{field}")
+            );
 
         bool Mentions(string variable) => sources.Values.Any(text => text.Contains(variable, StringComparison.Ordinal));
     }
@@ -77,6 +81,9 @@ internal sealed record Theme
             return [];
         return Version.Manifest.Layouts.Count > 0 ? Version.Manifest.Layouts : BuiltIn.Version.Manifest.Layouts;
     }
+
+    /// <summary>Whether a template writes the splash. If not, its stories must stay in the usual places.</summary>
+    public bool HasShapes(string template) => templatesWithShapes.Contains(template);
 
     public TemplateFile? FindPartial(string name) => Find(ThemePaths.GetPartial(aliases.GetValueOrDefault(name, name)));
 

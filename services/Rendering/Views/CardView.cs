@@ -45,6 +45,12 @@ internal static class CardView
             MembersOnly = article.RestrictedTo is null ? null : strings.MembersOnly,
             Note = NotesView.FindLabel(article, strings),
             Layout = layout,
+            Posts =
+            [
+                .. (context.LiveUpdates.GetValueOrDefault(article.Id)?.Posts ?? []).Select(post =>
+                    CreatePost(article, post, strings)
+                ),
+            ],
             ListSections = () => LinkView.ListSections(article, context),
             ListTopics = () => LinkView.ListTopics(article, context),
             Sponsorship = story.Sponsorship,
@@ -101,6 +107,14 @@ internal static class CardView
             };
     }
 
+    private static PostModel CreatePost(Article blog, LivePost post, UiStrings strings) =>
+        new()
+        {
+            Title = LivePostsView.GetTitle(post),
+            Url = LivePostsView.GetPath(blog, post),
+            Published = new(post.Published, strings),
+        };
+
     private static string FormatLength(double? seconds, UiStrings strings) =>
         seconds is > 0 and < 86_400
             ? strings.FormatNumber(
@@ -136,7 +150,11 @@ internal static class CardView
     {
         var strings = context.Strings;
         if (context.LiveUpdates.TryGetValue(article.Id, out var updated))
-            return PageLayout.Fill(strings.Updated, "{moment}", TimeElement.Render(updated, strings, exact: false));
+            return PageLayout.Fill(
+                strings.Updated,
+                "{moment}",
+                TimeElement.Render(updated.Time, strings, exact: false)
+            );
         if (parts.HasFlag(CardParts.Clock))
             return TimeElement.RenderClock(article.FirstPublished, strings);
         var isFresh = article.Kind != ArticleKind.Live && context.Now - article.FirstPublished <= MaxAgeShown;

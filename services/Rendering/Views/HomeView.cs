@@ -46,8 +46,10 @@ internal static class HomeView
         bool hasBlocks = false
     )
     {
-        var newest = ranked.OrderByDescending(article => article.FirstPublished).Take(latest).ToList();
         curated ??= CuratedFront.None;
+        var isSmall = Math.Min(ranked.Count, latest) < FewestForLatest;
+        ranked = curated.SkipPicked(ranked);
+        var newest = ranked.OrderByDescending(article => article.FirstPublished).Take(latest).ToList();
         var order = curated.ArrangeHome(ranked, context);
         var top = order.Select(place => curated.Present(place.Article));
         var home = new HomeModel
@@ -56,7 +58,12 @@ internal static class HomeView
             MostRead = hasBlocks ? [] : MostReadView.ListHeadlines(context, context.Strings, MostReadHeadlines),
             Sponsor = SponsorView.Render(context.Sponsor, context.Strings),
         };
-        if (newest.Count < FewestForLatest)
+        if (Splash.Find(curated, order, ranked) is { } splash)
+        {
+            var taken = splash.Articles.Select(article => article.Id).ToHashSet();
+            return RenderSplash(context, home, splash, hasBlocks ? [] : BandPlan.Create(sections, newest, taken));
+        }
+        if (isSmall)
         {
             List<Article> all = [.. top.UnionBy(ranked, article => article.Id)];
             if (hasBlocks)
@@ -83,24 +90,16 @@ internal static class HomeView
             .. sublinks,
             .. further.SelectMany(band => band.Articles),
         ];
-        // An automatic page keeps its complete timeline, because its bands get only the stories that are left.
-        if (hasBlocks)
+        // Other themes may count on a complete timeline on the automatic page.
+        if (hasBlocks || context.Theme.IsBuiltIn)
             newest.RemoveAll(article => front.Exists(other => other.Id == article.Id));
-        var headlines = CardView.HasPicture(candidates[0])
-            ? newest
-                .Take(
-                    FrontColumns.CountHeadlines(newest, HeightOf(candidates[0], sublinks, beside), place =>
-                        BeginsDay(newest, place, context)
-                    )
-                )
-                .ToList()
-            : newest.Take(LatestBesideText).ToList();
+        var headlines = ChooseHeadlines(newest);
         var plan = hasBlocks
             ? []
             : BandPlan.Create(sections, newest, front.Select(article => article.Id).ToHashSet(), headlines);
         List<Article> shown =
         [
-            .. front.UnionBy(headlines, article => article.Id),
+            .. front.UnionBy(hasBlocks ? newest : headlines, article => article.Id),
             .. plan.SelectMany(band => band.Articles),
         ];
         home = home with
@@ -109,16 +108,44 @@ internal static class HomeView
             Rows = [.. further.Select(band => BandView.Create(band, context))],
             SameStory = CardView.Create(sublinks, context, CardStyle.Line),
             Latest = [.. GroupByDay(headlines, context)],
+            ListLatestWithout = hasBlocks && context.Theme.IsBuiltIn ? ListLatestWithout : null,
             Bands = [.. plan.Select(band => BandView.Create(band, context))],
         };
-        home = AddOrders(home, CardView.Create(candidates[0], context, CardStyle.Lead), shown);
+        home = AddOrders(home, [CardView.Create(candidates[0], context, CardStyle.Lead)], shown);
         return CreatePage(context, shown, hasBlocks ? home with { More = [] } : home);
+
+        List<Article> ChooseHeadlines(List<Article> some)
+        {
+            if (!CardView.HasPicture(candidates[0]))
+                return [.. some.Take(LatestBesideText)];
+            var height = HeightOf(candidates[0], sublinks, beside);
+            return [.. some.Take(FrontColumns.CountHeadlines(some, height, place => BeginsDay(some, place, context)))];
+        }
+
+        // A column of repeated headlines is better than an empty one.
+        IReadOnlyList<BandModel> ListLatestWithout(IReadOnlySet<string> paths)
+        {
+            var others = newest.FindAll(article => !paths.Contains(article.Path!));
+            return [.. GroupByDay(others is [] ? headlines : ChooseHeadlines(others), context)];
+        }
+    }
+
+    private static WebPage RenderSplash(PageContext context, HomeModel home, Splash splash, IReadOnlyList<Band> plan)
+    {
+        List<Article> shown = [.. splash.Articles, .. plan.SelectMany(band => band.Articles)];
+        home = home with
+        {
+            Splash = splash.CreateModel(context),
+            Rows = splash.CreateRows(context),
+            Bands = [.. plan.Select(band => BandView.Create(band, context))],
+        };
+        return CreatePage(context, shown, AddOrders(home, [], shown));
     }
 
     // The same cards as two plain lists, for themes with a layout of their own.
-    private static HomeModel AddOrders(HomeModel home, CardModel lead, List<Article> shown)
+    private static HomeModel AddOrders(HomeModel home, CardModel[] lead, List<Article> shown)
     {
-        List<CardModel> top = [lead, .. home.Beside, .. home.Rows.SelectMany(row => row.Cards)];
+        List<CardModel> top = [.. lead, .. home.Beside, .. home.Rows.SelectMany(row => row.Cards)];
         var others = home
             .Bands.Concat(home.Latest)
             .SelectMany(band => band.Cards)
@@ -143,6 +170,7 @@ internal static class HomeView
             Subscription = context.IsPreview
                 ? null
                 : LiveSubscription.Create(ListNames.PageTagOf(context.Edition.ListName)!, context.Edition),
+            Styles = [FrontStyle.Find(context, home.Splash)],
             Model = home,
         };
 

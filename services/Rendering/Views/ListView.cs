@@ -38,10 +38,14 @@ internal static class ListView
         front ??= CuratedFront.None;
         var order = front.ArrangeList(articles);
         var (top, chosen) = (order.Select(place => front.Present(place.Article)), CuratedFront.CountFixed(order));
-        var hasLead = number is null && !list.IsByTime && (order.Count >= FewestForLead || chosen > 0);
+        var splash = Splash.Find(front, order, articles);
+        var hasLead =
+            splash is null && number is null && !list.IsByTime && (order.Count >= FewestForLead || chosen > 0);
         var leading = hasLead ? top.Take(Leading).ToList() : [];
         var further = BandPlan.CreateFurtherSlots(top, leading.Count, chosen);
-        var shown = leading.Concat(further.SelectMany(band => band.Articles)).Select(article => article.Id);
+        var shown = (splash?.Articles ?? leading.Concat(further.SelectMany(band => band.Articles))).Select(article =>
+            article.Id
+        );
         var rest = articles.ExceptBy(shown, article => article.Id).ToList();
         var introduction = SafeHtml.None;
         if (number is null && list.Introduction is { } page)
@@ -49,7 +53,8 @@ internal static class ListView
             list = list with { Name = page.Title, Language = page.Language };
             introduction = Component.Render("introduction", new { page.Body });
         }
-        var opening = CreateOpening(leading, further, chosen > 0, context);
+        var opening = splash?.CreateRows(context) ?? CreateOpening(leading, further, chosen > 0, context);
+        var splashModel = splash?.CreateModel(context);
         var days = GroupByDay(rest, list.Section is not null, context);
         return new WebPage
         {
@@ -63,7 +68,7 @@ internal static class ListView
                         .Replace("{site}", context.Edition.Name, StringComparison.Ordinal),
             Path = leaf.OwnAddress(list.Path),
             Feed = list.Path + "/feed.xml",
-            Styles = [ChartView.FindStyle(introduction)],
+            Styles = [ChartView.FindStyle(introduction), FrontStyle.Find(context, splashModel)],
             Section = list.Section?.Address,
             Subscription =
                 leaf.Number is null && !context.IsPreview ? LiveSubscription.Create(list.Tag, context.Edition) : null,
@@ -73,6 +78,7 @@ internal static class ListView
                 PageName = number,
                 Content = SafeHtml.Join([SponsorView.Render(context.Sponsor, strings), introduction]),
                 Cards = [.. opening.Concat(days).SelectMany(band => band.Cards)],
+                Splash = splashModel,
                 Opening = opening,
                 Days = days,
                 Pagination = PageLinks(leaf, list.Path, strings),

@@ -30,7 +30,15 @@ public sealed record FrontBlock : ExtensibleRecord
     /// <summary>The chosen stories, in their order.</summary>
     public IReadOnlyList<string> ArticleIds { get; init; } = [];
 
-    public bool HasStories() => Source is not (BlockSource.Signup or BlockSource.Channel or BlockSource.Sponsor);
+    /// <summary>The number, from 1, of a table of the one chosen story. The block then shows it, or its chart.</summary>
+    public int? Table { get; init; }
+
+    /// <summary>Ids of the stories that editors have picked for some blocks.</summary>
+    public static HashSet<string> ListPicked(IEnumerable<FrontBlock> blocks) =>
+        [.. blocks.Where(block => block.HasStories()).SelectMany(block => block.ArticleIds.Take(block.Count))];
+
+    public bool HasStories() =>
+        Table is null && Source is not (BlockSource.Signup or BlockSource.Channel or BlockSource.Sponsor);
 
     public bool NeedsName() => FindTermKind() is not null || Source is BlockSource.Kind or BlockSource.Channel;
 
@@ -55,6 +63,7 @@ public sealed record FrontBlock : ExtensibleRecord
     public bool Equals(FrontBlock? other) =>
         other is not null
         && (Source, Name, Title, Count, Layout) == (other.Source, other.Name, other.Title, other.Count, other.Layout)
+        && Table == other.Table
         && ArticleIds.SequenceEqual(other.ArticleIds);
 
     public override int GetHashCode() => HashCode.Combine(Source, Name);

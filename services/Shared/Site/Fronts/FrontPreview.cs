@@ -19,4 +19,7 @@ public sealed record FrontPreview(string Name, IReadOnlyList<FrontPlace> Places)
 
     /// <summary>The labels of the theme's layouts, by key; empty if the theme shows no blocks on this page.</summary>
     public IReadOnlyDictionary<string, string>? Layouts { get; init; }
+
+    /// <summary>Whether the theme shows a slot's shape on this page. Otherwise the top keeps its usual form.</summary>
+    public bool? HasShapes { get; init; }
 }

@@ -54,6 +54,9 @@ public sealed record FrontReport : IRedactable
     /// <summary>The labels of the theme's layouts, by key; empty if the theme shows no blocks on this page.</summary>
     public IReadOnlyDictionary<string, string>? Layouts { get; init; }
 
+    /// <summary>Whether the theme shows a slot's shape on this page. Otherwise the top keeps its usual form.</summary>
+    public bool? HasShapes { get; init; }
+
     object IRedactable.Redact() =>
         new FrontReport
         {

@@ -24,6 +24,9 @@ public sealed record FrontSlot : ExtensibleRecord
     /// <summary>The picture on this front. If absent, the article's own is shown.</summary>
     public Picture? Picture { get; init; }
 
+    /// <summary>The shape of the front's top while this slot leads it; absent for the usual one.</summary>
+    public FrontShape? Shape { get; init; }
+
     /// <summary>End of the pin; absent if it lasts until another launch.</summary>
     public DateTimeOffset? Until { get; init; }
 }
