@@ -60,7 +60,11 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
         builder.Services.AddSingleton<AccountPages>().AddSingleton<SignUp>().AddSingleton<Preferences>();
         builder.Services.AddSingleton<PushSignUp>().AddSingleton<VapidKeys>();
         builder.Services.AddSingleton<SendingStore>().AddSingleton<RestoreHold>().AddSingleton<DigestPlanner>();
-        builder.Services.AddSingleton<MailChannel>().AddSingleton<PushChannel>().AddSingleton<PushPlanner>();
+        builder
+            .Services.AddSingleton<MailChannel>()
+            .AddSingleton<PushChannel>()
+            .AddSingleton<PushPlanner>()
+            .AddSingleton<AlertPreviews>();
         builder.Services.AddSingleton<SendingDesk>().AddSingleton<MailPreviews>().AddSingleton<CorrectionDesk>();
         builder.Services.AddSingleton<MailAllowance>().AddSingleton<BounceRecorder>().AddSingleton<FailureDesk>();
         builder.Services.AddSingleton<BounceDesk>();

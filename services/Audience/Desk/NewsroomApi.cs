@@ -55,6 +55,9 @@ internal static class NewsroomApi
         desk.MapPost("/previews", (SendingOrder order, MailPreviews previews) =>
             RespondAsync(previews.CreateAsync(order))
         );
+        desk.MapPost("/previews/alert", (Article article, AlertPreviews previews, CancellationToken cancellation) =>
+            previews.CreateAsync(article, cancellation)
+        );
         desk.MapPost("/corrections", (CorrectionOrder order, CorrectionDesk corrections) =>
             RespondAsync(corrections.CorrectAsync(order))
         );

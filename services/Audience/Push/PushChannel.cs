@@ -24,8 +24,8 @@ internal sealed class PushChannel(
 ) : IChannel, IDisposable
 {
     // A message has at most 3,993 bytes (RFC 8291, section 4), and JSON may need six for a character.
-    private const int MaxTitle = 140;
-    private const int MaxText = 240;
+    private const int MaxTitle = ArticleAlert.MaxTitle;
+    private const int MaxText = ArticleAlert.MaxText;
 
     private const int PageSize = 500;
 
@@ -74,6 +74,15 @@ internal sealed class PushChannel(
                 device => device.GetService(),
                 device => new SendingCandidate(device.Id),
                 cancellationToken: cancellation
+            );
+
+    /// <summary>The number of devices that want a sending, and did not want an earlier one.</summary>
+    public async Task<long> CountFurtherAsync(Sending sending, Sending? earlier, CancellationToken cancellation) =>
+        await devices
+            .ScanPagesAsync(cancellation)
+            .LongCountAsync(
+                device => Wants(device, sending) && (earlier is null || !Wants(device, earlier)),
+                cancellation
             );
 
     /// <summary>Groups some devices by push service. Those that have left have the empty one.</summary>

@@ -29,6 +29,8 @@ internal sealed class PushPlanner(
     // Older stories are no news for a notification.
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(30);
 
+    public static string GetId(string articleId) => "push-" + articleId;
+
     public async Task RunAsync(CancellationToken stopping)
     {
         if (!site.Value.Notifications || await devices.ListAsync(new() { Limit = 1, IsScan = true }, stopping) is [])
@@ -50,15 +52,21 @@ internal sealed class PushPlanner(
             // The dispatcher may look between two writes, so the earlier story must be there first.
             var news = stories
                 .Select(story => (Story: story, Due: GetDue(story, marked.Find(article => article.Id == story.Id))))
-                .Where(entry => entry.Due >= now - Window)
+                .Where(entry => entry.Due >= now - Window && !(entry.Story.AlertAt > now))
                 .OrderBy(entry => entry.Due);
             foreach (var (story, due) in news)
                 await PlanAsync(story, due, language, isOnHold, stopping);
         }
     }
 
-    // Breaking news counts from its marking, unless it came with that mark from an archive.
     private static DateTimeOffset GetDue(NewStory story, ArticleTimeline? timeline)
+    {
+        var usual = GetUsualDue(story, timeline);
+        return story.AlertAt > usual ? story.AlertAt.Value : usual;
+    }
+
+    // Breaking news counts from its marking, unless it came with that mark from an archive.
+    private static DateTimeOffset GetUsualDue(NewStory story, ArticleTimeline? timeline)
     {
         if (timeline?.BreakingSince is not { } marked)
             return story.Published;
@@ -77,7 +85,7 @@ internal sealed class PushPlanner(
     {
         var planned = new Sending
         {
-            Id = "push-" + story.Id,
+            Id = GetId(story.Id),
             Kind = MessageKind.Article,
             IsPush = true,
             IsBreaking = story.IsBreaking,
@@ -95,7 +103,10 @@ internal sealed class PushPlanner(
         );
         dispatcher.Wake();
 
-        bool IsNeeded(Sending? known) => known is null || (story.IsBreaking && !known.IsBreaking && !IsStopped(known));
+        bool IsNeeded(Sending? known) =>
+            known is null
+            || (story.IsBreaking && !known.IsBreaking && !IsStopped(known))
+            || (story.AlertAt > known.Due && !known.IsBegun);
     }
 
     // A sending that only gave up on some devices was not stopped.

@@ -33,6 +33,7 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
                 ArticleAction.AddNote(kind, note, form.ContainsKey("showChanges"))
             ),
             "edit-note" or "remove-note" => ReadNoteChange(form, article.Notes, isRemoval: name == "remove-note"),
+            "alert" => ReadAlert(form),
             "kill" => ReadKill(form),
             "revive" => ArticleAction.Revive,
             _ => NotFound,
@@ -68,6 +69,22 @@ internal sealed class ActionForms(UiText text, IOptions<SiteOptions> site, TimeP
                     notes.Select((one, at) => at == index ? old with { Kind = kind, Text = note } : one)
                 )
             );
+    }
+
+    private Result<ArticleAction> ReadAlert(IFormCollection form)
+    {
+        var problem = CheckLength(form, "alertTitle", ArticleAlert.MaxTitle)
+            ?? CheckLength(form, "alertText", ArticleAlert.MaxText);
+        if (problem is not null)
+            return problem;
+        return ArticleAction.SendAlert(
+            new()
+            {
+                Title = ReadText(form, "alertTitle"),
+                Text = ReadText(form, "alertText"),
+                At = time.Now(),
+            }
+        );
     }
 
     private Result<ArticleAction> ReadKill(IFormCollection form) =>

@@ -35,6 +35,12 @@ internal sealed record ArticleAction(
     public static ArticleAction ChangeSection(string section) =>
         new("moved", (api, id, seen) => api.SetSectionAsync(id, section, seen));
 
+    public static ArticleAction AddTopic(Article article, string topic) =>
+        new("topicAdded", (api, id, seen) => api.SetTopicsAsync(id, article.Topics.Append(topic), seen));
+
+    public static ArticleAction SendAlert(ArticleAlert alert) =>
+        new("alerted", (api, id, seen) => api.SetAlertAsync(id, alert, seen), Published);
+
     public static ArticleAction MovePlan(string plan, DateTimeOffset time) =>
         new("planMoved", (api, id, seen) => api.MovePlanAsync(id, plan, time, seen));
 

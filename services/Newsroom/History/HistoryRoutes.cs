@@ -18,6 +18,7 @@ internal static class HistoryRoutes
         "note",
         "edit-note",
         "remove-note",
+        "alert",
     ];
 
     public static void AddHistory(this WebApplicationBuilder builder) =>

@@ -83,7 +83,15 @@ internal sealed class AudienceRoutes(
         {
             var list = ListNames.Breaking(edition.Segment);
             var breaking = await model.ListArticlesAsync(list, 0, BreakingView.Candidates, bodies: false, cancellation);
-            published = [.. published, .. breaking.Where(article => article.FirstPublished < query.From)];
+            var alerted = await ListAlertedAsync(query, cancellation);
+            published =
+            [
+                .. published
+                    .Concat(breaking.Where(article => article.FirstPublished < query.From))
+                    .Concat(alerted)
+                    .DistinctBy(article => article.Id)
+                    .Where(article => article.Alert?.IsWithheld is not true),
+            ];
         }
         var own = published.Where(article =>
             article.MayBePromoted() && !article.IsAsImported() && publication.EditionOf(article) == edition
@@ -94,7 +102,17 @@ internal sealed class AudienceRoutes(
                 .Select(article => new NewStory(article.Id, SectionLimit.ToPath(article.Section), article.Urgency == 1)
                 {
                     Published = article.FirstPublished,
+                    AlertAt = article.Alert?.At,
                 })
         );
+    }
+
+    // The period of notifications is shorter than an hour.
+    private async Task<List<Article>> ListAlertedAsync(NewStoryQuery query, CancellationToken cancellation)
+    {
+        var found = new List<Article>();
+        foreach (var list in new[] { query.From, query.To }.Select(ListNames.Alerts).Distinct())
+            found.AddRange(await model.ListArticlesAsync(list, 0, MaxCandidates, bodies: false, cancellation));
+        return found;
     }
 }

@@ -63,10 +63,12 @@ internal sealed class MessageRenderer(
             return null;
         if (order.Kind == MessageKind.Correction)
             return CreateCorrection(view, edition.Strings, article, order);
-        // A person orders a mail, but the site decides on a notification by itself.
-        if (article.Status != ArticleStatus.Published || (order.Token is null && !article.MayBePromoted()))
+        if (article.Status != ArticleStatus.Published)
             return null;
-        var brief = Describe(article);
+        // A person orders a mail, but the site decides on a notification by itself.
+        if (order.Token is null && (!article.MayBePromoted() || article.Alert?.IsWithheld is true))
+            return null;
+        var brief = order.Token is null ? DescribeAlert(article) : Describe(article);
         if (AccessLevels.Admit(article.RestrictedTo ?? [], order.Levels))
             article = Paywall.Join(article);
         var whole = order.Token is null ? null : await CreateLetterAsync(view, brief, article, cancellation);
@@ -95,6 +97,16 @@ internal sealed class MessageRenderer(
         {
             RestrictedTo = article.RestrictedTo,
         };
+
+    // An editor's words must not repeat what has been corrected since, and cannot drop a sponsor's label.
+    private RenderedMessage DescribeAlert(Article article)
+    {
+        var usual = Describe(article);
+        if (article.Alert is not { } alert || alert.IsOutdated(article))
+            return usual;
+        var reworded = article with { Headline = alert.Title ?? article.Headline };
+        return usual with { Subject = Describe(reworded).Subject, Summary = alert.Text ?? usual.Summary };
+    }
 
     private RenderedMessage? CreateDigest(MailView view, List<Article> stories)
     {

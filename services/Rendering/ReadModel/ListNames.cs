@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.Syndication;
@@ -20,6 +21,7 @@ internal static class ListNames
     public const string TopicPrefix = "topic:";
     public const string AuthorPrefix = "author:";
 
+    private const string AlertPrefix = "alert:";
     private const string KindPrefix = "kind:";
     private const string SlugPrefix = "slug:";
     private const string CorrectionsPrefix = "corrections:";
@@ -63,6 +65,8 @@ internal static class ListNames
             lists.Add(Pins(edition));
         if (article.Urgency == 1)
             lists.Add(Breaking(edition));
+        if (article.Alert?.At is { } alerted)
+            lists.Add(Alerts(alerted));
         if (article.Videos.Count > 0)
             lists.AddRange([TvVideo.List, TvVideo.List + Edition(edition)]);
         if (article.Audio.Count > 0)
@@ -134,6 +138,10 @@ internal static class ListNames
     /// <summary>Breaking news of an edition: articles of urgency 1.</summary>
     public static string Breaking(string edition) => "breaking:" + edition;
 
+    /// <summary>Articles of all editions whose notification an editor has set for the same hour.</summary>
+    public static string Alerts(DateTimeOffset time) =>
+        AlertPrefix + time.UtcDateTime.ToString("yyyyMMddHH", CultureInfo.InvariantCulture);
+
     /// <summary>Articles of an edition with notes for readers.</summary>
     public static string Corrections(string edition) => CorrectionsPrefix + (edition.Length == 0 ? "first" : edition);
 
@@ -158,6 +166,7 @@ internal static class ListNames
         list == All
         || list.StartsWith("pins:", StringComparison.Ordinal)
         || list.StartsWith("copy:", StringComparison.Ordinal)
+        || list.StartsWith(AlertPrefix, StringComparison.Ordinal)
         || list.StartsWith(FormerUrlPrefix, StringComparison.Ordinal)
         || list.StartsWith("breaking:", StringComparison.Ordinal)
         || list.StartsWith(TvVideo.List, StringComparison.Ordinal)

@@ -59,6 +59,7 @@ internal sealed class DraftPublisher(
                         FirstPublished: null,
                         Note: null,
                         Newsletter: null,
+                        Alert: null,
                         Social: null or [],
                         FrontHeadlines: null or []
                     }
@@ -136,6 +137,8 @@ internal sealed class DraftPublisher(
             var earlier = current?.Article!["notes"]?.AsArray() ?? [];
             fields["notes"] = new JsonArray([.. earlier.Append(note).Select(one => one!.DeepClone())]);
         }
+        if (order.Alert is { } alert && alert != (check.Preview?.Alert ?? current?.ReadArticle()?.Alert ?? new()))
+            fields["alert"] = ArticlesClient.ToPatch(alert);
         if (current is null)
         {
             // A translation without an embargo would take its original's.

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Broadsheet.Contracts;
 using Broadsheet.Site.Social;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
@@ -43,6 +44,9 @@ public sealed record PublishOrder
 
     /// <summary>The fronts' own headlines to confirm or reword. They cannot go with a scheduled change.</summary>
     public IReadOnlyList<FrontHeadline>? FrontHeadlines { get; init; }
+
+    /// <summary>Takes the place of the article's <c>alert</c>, to reword or withhold its notification.</summary>
+    public ArticleAlert? Alert { get; init; }
 
     /// <summary>The accounts and texts of its social posts. Accounts that it leaves out follow their mode.</summary>
     public IReadOnlyList<SocialChoice>? Social { get; init; }

@@ -68,6 +68,17 @@ public sealed class AudienceClient(IHttpClientFactory clients, TimeProvider time
     public Task<Result<RenderedMessage>> PreviewAsync(SendingOrder order) =>
         PostAsync<RenderedMessage>($"{Root}/previews", order, default);
 
+    /// <summary>The notification of an article, which need not be public. It waits only briefly.</summary>
+    public Task<Result<AlertPreview>> PreviewAlertAsync(Article article) =>
+        SendAsync<AlertPreview>(
+            new(HttpMethod.Post, $"{Root}/previews/alert")
+            {
+                Body = Paywall.Split(article) with { Restricted = null },
+                Timeout = TimeSpan.FromSeconds(4),
+            },
+            default
+        );
+
     /// <summary>Starts a correction by mail, by notification or by both, as the article was sent.</summary>
     public Task<Result<List<SendingReport>>> CorrectAsync(CorrectionOrder order) =>
         PostAsync<List<SendingReport>>($"{Root}/corrections", order, default);

@@ -12,6 +12,16 @@ public sealed class ArticlesClient(IngestionClient api)
     // In a merge patch null removes a field, so the serialiser must not leave it out.
     private static readonly JsonElement Null = JsonElement.Parse("null");
 
+    /// <summary>The value in a merge patch that replaces every field of an alert.</summary>
+    public static JsonObject ToPatch(ArticleAlert alert) =>
+        new()
+        {
+            ["isWithheld"] = alert.IsWithheld,
+            ["title"] = alert.Title,
+            ["text"] = alert.Text,
+            ["at"] = alert.At,
+        };
+
     public Task<Result<ArticleListPage>> ListAsync(ArticleListQuery query) =>
         api.GetAsync<ArticleListPage>(
             $"/api/articles{(query.IsOldestFirst ? "oldest" : "newest"):order}{query.Limit:limit}{query.State:state}"
@@ -69,6 +79,12 @@ public sealed class ArticlesClient(IngestionClient api)
 
     public Task<Result<WriteOutcome>> SetSectionAsync(string id, string section, int version) =>
         PatchAsync(id, new { section }, version);
+
+    public Task<Result<WriteOutcome>> SetTopicsAsync(string id, IEnumerable<string> topics, int version) =>
+        PatchAsync(id, new { topics }, version);
+
+    public Task<Result<WriteOutcome>> SetAlertAsync(string id, ArticleAlert alert, int version) =>
+        PatchAsync(id, new { Alert = ToPatch(alert) }, version);
 
     /// <summary>Ends the coverage of a live blog, or with null reopens it.</summary>
     public Task<Result<WriteOutcome>> SetLiveEndedAsync(string id, DateTimeOffset? end) =>

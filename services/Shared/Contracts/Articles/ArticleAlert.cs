@@ -19,4 +19,8 @@ public sealed record ArticleAlert : ExtensibleRecord
     /// Time at which it is sent, if that is after the article comes out. A time more than 30 minutes ago sends nothing.
     /// </summary>
     public DateTimeOffset? At { get; init; }
+
+    /// <summary>Whether its article has got a correction since, so that its words give way to the article's.</summary>
+    public bool IsOutdated(Article article) =>
+        article.Notes.Any(note => note.Kind == ArticleNoteKind.Correction && !(note.Time <= At));
 }

@@ -10,4 +10,7 @@ public sealed record NewStory(string Id, string Section = "", bool IsBreaking = 
 {
     /// <summary>Time of its first publication.</summary>
     public DateTimeOffset Published { get; init; }
+
+    /// <summary>The time that an editor has set for its notification.</summary>
+    public DateTimeOffset? AlertAt { get; init; }
 }

@@ -6,6 +6,9 @@ public sealed record NewStoryQuery(string Language, DateTimeOffset From, DateTim
     /// <summary>Rendering's endpoint.</summary>
     public const string Path = "/render/stories";
 
-    /// <summary>Whether it also asks for the latest breaking news from before the period.</summary>
+    /// <summary>
+    /// Whether it is for notifications. It then also gets older breaking news and the stories whose alert is set for
+    /// the period, and none whose alert is withheld.
+    /// </summary>
     public bool IncludesBreaking { get; init; }
 }

@@ -2,6 +2,7 @@ import { find, h } from '../page/dom';
 import { request, RequestError } from '../page/request';
 import { t } from '../page/text';
 import { focusTarget, isPending, waitForPending } from '../text';
+import { readAlert, restoreAlert, showAlert } from './alert';
 import { readFrontHeadlines, restoreFrontHeadlines, showFrontHeadlines } from './fronts';
 import type { Panel } from './panel';
 import { type PublishReport, showReceipts } from './receipts';
@@ -92,6 +93,7 @@ export class PublishDialog {
       if (shown !== form) {
         restoreChoices(shown, values);
         restoreSocialChoices(shown, readSocialChoices(form));
+        restoreAlert(shown, readAlert(form));
         restoreFrontHeadlines(shown, readFrontHeadlines(form));
       }
       showError(shown, error);
@@ -129,6 +131,7 @@ function showChoice(form: HTMLFormElement): void {
     find(`#publish-${input.name}`).hidden = !input.required;
   }
   showFrontHeadlines(form, when !== 'later');
+  showAlert(form);
   const button = form.querySelector<HTMLElement>('[data-now]');
   if (button) button.textContent = button.dataset[when === 'later' ? 'later' : 'now'] ?? '';
 }
@@ -148,6 +151,7 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     liftsEmbargo: !isLater && time.defaultValue !== '',
     overwrites: values.has('overwrites'),
     newsletter: values.get('newsletter') === '' ? null : values.get('newsletter'),
+    alert: readAlert(form),
     social: readSocialChoices(form),
     frontHeadlines: readFrontHeadlines(form),
     note: text ? { kind: values.get('noteKind'), text, showChanges: values.has('showChanges') } : null,
