@@ -16,6 +16,7 @@ public sealed record BulkAction(string Name, Permissions Needs, bool AsksFirst)
         new("unpublish", Permissions.Publish, true),
         new("assign", Permissions.Write, true),
         new("section", Permissions.Write, true),
+        new("topic", Permissions.Write, true),
         new("bin", Permissions.Write, false),
         new("restore", Permissions.Write, false),
         new("delete", Permissions.Write, true),
@@ -42,6 +43,7 @@ public sealed record BulkAction(string Name, Permissions Needs, bool AsksFirst)
         {
             ("unpublish", _) => "bulk.onlyArticles",
             ("section", _) when draft.IsPage => "bulk.isPage",
+            ("topic", _) when draft.IsPage => "bulk.pageHasNoTopics",
             (_, DraftState.Published) => "bulk.alreadySent",
             ("restore" or "delete", DraftState.Binned) => DraftRules.FindObstacle(draft, DraftState.Draft, actor),
             ("restore" or "delete", _) => "bulk.notInBin",

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
@@ -6,6 +7,7 @@ using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Desk;
 
@@ -90,6 +92,7 @@ internal sealed class BulkRunner(
             ("publish", _) => ArticleAction.Republish,
             ("unpublish", ArticleStates.Embargoed) => ArticleAction.Unschedule,
             ("unpublish", _) => ArticleAction.Unpublish(null),
+            ("topic", _) => ArticleAction.AddTopic(current.Article, order.Topic!),
             _ => ArticleAction.ChangeSection(order.Section!),
         };
         var done = await articles.ApplyAsync(current, seen, action);
@@ -115,6 +118,7 @@ internal sealed class BulkRunner(
                 "bin" => workflow.MoveAsync(draft.Id, DraftState.Binned, cancellation),
                 "restore" => workflow.MoveAsync(draft.Id, DraftState.Draft, cancellation),
                 "delete" => workflow.DeleteAsync(draft.Id, cancellation),
+                "topic" => AddTopicAsync(draft, order.Topic!, cancellation),
                 _ => ChangeSectionAsync(draft, order.Section!, cancellation),
             }
         );
@@ -127,6 +131,15 @@ internal sealed class BulkRunner(
     {
         var article = DraftArticle.Parse(draft.Article);
         article["section"] = section;
+        return workflow.ReplaceAsync(draft.Id, article, draft.Version, cancellation);
+    }
+
+    private Task<Result<Draft>> AddTopicAsync(Draft draft, string topic, CancellationToken cancellation)
+    {
+        var article = DraftArticle.Parse(draft.Article);
+        var given = article["topics"] is JsonArray list ? list.ToArray() : [article["topics"]];
+        var topics = given.Select(DraftArticle.GetText).OfType<string>().UnionBy([topic], NameKey.Create);
+        article["topics"] = new JsonArray([.. topics.Select(name => JsonValue.Create(name))]);
         return workflow.ReplaceAsync(draft.Id, article, draft.Version, cancellation);
     }
 

@@ -89,6 +89,7 @@ internal sealed class DeskPages(
         : new BulkOrder(action, [.. form["item"].OfType<string>().Distinct()])
         {
             Section = form["section"].ToString().Trim(),
+            Topic = form["topic"].ToString().Trim(),
         };
 
     private Problem? CheckChoice(BulkOrder order, IFormCollection form) =>
@@ -96,6 +97,10 @@ internal sealed class DeskPages(
         {
             { Action.Name: "assign", Assignee: null } when form["assignee"] != "nobody" => new(
                 text["bulk.needsPerson"]
+            ),
+            { Action.Name: "topic", Topic: { } topic }
+                when topic.Length > BulkOrder.MaxTopic || NameKey.Create(topic) == "" => new(
+                text["bulk.needsTopic", BulkOrder.MaxTopic]
             ),
             { Action.Name: "section", Section: { } section } => section.Length > DeskQuery.MaxLength
                 ? new(text["history.tooLong", DeskQuery.MaxLength])

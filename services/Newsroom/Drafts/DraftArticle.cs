@@ -45,6 +45,7 @@ internal static class DraftArticle
         "template",
         "unpublishAt",
         "translationOf",
+        "relatedIds",
     ];
 
     /// <summary>The fields that a duplicate and a translation do not take.</summary>
@@ -59,6 +60,7 @@ internal static class DraftArticle
         "canonicalUrl",
         "translationOf",
         "unpublishAt",
+        "relatedIds",
     ];
 
     private const int MaxBlankLength = 2_000;

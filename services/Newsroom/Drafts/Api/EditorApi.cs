@@ -66,6 +66,9 @@ internal static class EditorApi
         api.MapGet("/latest", async (IngestionClient ingestion) =>
             (await ingestion.Articles.ListAsync(new(100, ArticleStates.Published))).ToResult()
         );
+        api.MapGet("/headlines", async (string ids, IngestionClient ingestion) =>
+            (await ingestion.Articles.ListAsync(new(100) { Ids = ids })).ToResult()
+        );
         api.MapGet("/articles/{id}", async (string id, IngestionClient ingestion) =>
             (await ingestion.Articles.FindAsync(id))
                 .Then<ArticleDetails>(details => details with { Article = null, Review = null })

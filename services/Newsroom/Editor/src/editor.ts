@@ -13,6 +13,7 @@ import { cursors, showColleagues } from './draft/presence';
 import { bindPreview } from './draft/preview';
 import { PublishDialog } from './draft/publish';
 import { bindRecordings, createRecordingHost } from './draft/recordings';
+import { bindRelated } from './draft/related';
 import { Confirmed, Replica, unsentSteps } from './draft/replica';
 import { bindReview } from './draft/review';
 import { Saver } from './draft/saver';
@@ -89,7 +90,7 @@ async function openEditor(): Promise<void> {
   const comments: Comments = new Comments(session, panel);
   const publishing = new PublishDialog(session, panel);
   const displays = [bindFields(view, start.timeZone)];
-  if (!start.draft.isPage) displays.push(bindRecordings(view, host));
+  if (!start.draft.isPage) displays.push(bindRecordings(view, host), bindRelated(view, start.draft.articleId));
   const showFields = () => displays.forEach(display => display());
   const schedule = new Schedule(session, () => bar.showState(session.draft));
   find('#publish').onclose = () => {

@@ -83,6 +83,9 @@ public sealed record ListedArticle(
     /// <summary>True if a note retracts it; otherwise absent.</summary>
     public bool? IsRetracted { get; init; }
 
+    /// <summary>True if it is marked as breaking news; otherwise absent.</summary>
+    public bool? IsBreaking { get; init; }
+
     /// <summary>The reasons why it is in review; absent in the lists of stored articles.</summary>
     public IReadOnlyList<string>? Reasons { get; init; }
 
@@ -105,5 +108,6 @@ public sealed record ListedArticle(
             RestrictedTo = article.RestrictedTo is [] ? null : article.RestrictedTo,
             UnpublishAt = article.UnpublishAt,
             IsRetracted = article.IsRetracted() ? true : null,
+            IsBreaking = article.Urgency == 1 ? true : null,
         };
 }

@@ -1,7 +1,8 @@
 import { find } from '../page/dom';
 import { request } from '../page/request';
 
-interface Listed {
+export interface Listed {
+  id: string;
   headline: string;
   path: string;
   section: string[];
@@ -22,8 +23,12 @@ function listLatest(): Promise<Listed[]> {
   ));
 }
 
-/** Published articles to link to: the latest, or the hits of the readers' search. */
 export async function searchArticles(siteUrl: string, words: string): Promise<{ headline: string; url: string }[]> {
+  return (await findArticles(words)).map(({ headline, path }) => ({ headline, url: siteUrl + path }));
+}
+
+/** Published articles to link to: the latest, or the hits of the readers' search. */
+export async function findArticles(words: string): Promise<Listed[]> {
   let found: Listed[];
   if (words.trim() === '') found = await listLatest();
   else {
@@ -34,7 +39,7 @@ export async function searchArticles(siteUrl: string, words: string): Promise<{ 
     const begun = (await listLatest()).filter(({ headline }) => headline.toLowerCase().includes(words.toLowerCase()));
     found = [...begun, ...hits.filter(hit => !begun.some(({ path }) => path === hit.path))];
   }
-  return found.slice(0, mostLinks).map(({ headline, path }) => ({ headline, url: siteUrl + path }));
+  return found.slice(0, mostLinks);
 }
 
 /** Adds the sections of the latest articles to the panel's suggestions. */

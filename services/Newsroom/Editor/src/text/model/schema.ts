@@ -25,6 +25,7 @@ export const panelFields = [
   'sponsoredBy',
   'template',
   'translationOf',
+  'relatedIds',
 ] as const;
 
 const direction = ['dir', 'lang'];
