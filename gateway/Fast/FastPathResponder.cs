@@ -113,21 +113,26 @@ internal sealed class FastPathResponder(
         if (!request.IsHead)
         {
             body = response!.Body;
-            reads.Count(page);
-            if (page.IsWebPage && !request.UserAgent.IsEmpty)
-                CountVisit(request, buffer);
+            if (page.IsWebPage)
+                Count(page, request, DecodeAscii(request.UserAgent, buffer));
         }
         PageMetrics.CountResponse(result.State, status, start, isFastPath: true, page.Kind);
         return request.Length;
     }
 
-    // A referrer's start has its host, and the rest is not needed.
-    private void CountVisit(FastPathRequest request, Span<char> buffer) =>
-        visits.Count(
-            DecodeAscii(request.Host, stackalloc char[request.Host.Length]),
-            DecodeAscii(request.Referer, stackalloc char[MaxReferrerLength]),
-            DecodeAscii(request.UserAgent, buffer)
-        );
+    private void Count(RenderedPage page, FastPathRequest request, ReadOnlySpan<char> userAgent)
+    {
+        if (Crawlers.Include(userAgent))
+            return;
+        reads.Count(page);
+        // A referrer's start has its host, and the rest is not needed.
+        if (!userAgent.IsEmpty)
+            visits.Count(
+                DecodeAscii(request.Host, stackalloc char[request.Host.Length]),
+                DecodeAscii(request.Referer, stackalloc char[MaxReferrerLength]),
+                userAgent
+            );
+    }
 
     private bool TryServe(ReadOnlySpan<char> target, ReadOnlySpan<byte> mirror, out CacheResult result)
     {

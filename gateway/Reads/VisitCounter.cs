@@ -11,12 +11,6 @@ internal sealed class VisitCounter(DailyReadCounter days)
 {
     private const int MaxName = 100;
 
-    // Crawlers that pose as browsers give a URL, call themselves compatible, or name their trade. "Cubot" is a phone.
-    private static readonly SearchValues<string> CrawlerMarks = SearchValues.Create(
-        ["http", "compatible", "bot/", "bot)", "crawl", "spider", "headless", "preview", "lighthouse"],
-        StringComparison.OrdinalIgnoreCase
-    );
-
     private static readonly SearchValues<char> HostSigns = SearchValues.Create(
         "-.0123456789abcdefghijklmnopqrstuvwxyz"
     );
@@ -65,7 +59,7 @@ internal sealed class VisitCounter(DailyReadCounter days)
         site.Equals(DropWww(HostTable.ParseHostName(host)), StringComparison.OrdinalIgnoreCase);
 
     private static bool IsBrowser(ReadOnlySpan<char> userAgent) =>
-        (userAgent.StartsWith("Mozilla/") || userAgent.StartsWith("Opera/")) && !userAgent.ContainsAny(CrawlerMarks);
+        (userAgent.StartsWith("Mozilla/") || userAgent.StartsWith("Opera/")) && !Crawlers.Include(userAgent);
 
     private static ReadOnlySpan<char> DropWww(ReadOnlySpan<char> host) => host.StartsWith("www.") ? host[4..] : host;
 }

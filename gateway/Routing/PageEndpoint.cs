@@ -249,7 +249,7 @@ internal sealed class PageEndpoint(
             response.Headers.Age = ((long)result.Age.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         if (page.Status == StatusCodes.Status503ServiceUnavailable && !response.Headers.ContainsKey("Retry-After"))
             response.Headers.RetryAfter = GatewayResponses.RetryAfterSeconds;
-        if (HttpMethods.IsGet(request.Method))
+        if (HttpMethods.IsGet(request.Method) && !Crawlers.Include(request.Headers.UserAgent.ToString()))
             reads.Count(page);
         if (HttpMethods.IsGet(request.Method) && page.IsWebPage)
             visits.Count(

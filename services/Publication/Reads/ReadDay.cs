@@ -28,6 +28,9 @@ internal sealed record ReadDay : ExtensibleRecord, IDocument
 
     public IReadOnlyList<ReadShare> Shares { get; init; } = [];
 
+    /// <summary>The last hour in which it had reads.</summary>
+    public IReadOnlyList<ReadMinute> Minutes { get; init; } = [];
+
     public static string GetId(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
 
     /// <summary>The reads of the articles in some shares, the most read first.</summary>
@@ -44,7 +47,7 @@ internal sealed record ReadDay : ExtensibleRecord, IDocument
         Shares.Sum(share => articleId is null ? share.Total : share.Articles.GetValueOrDefault(articleId));
 
     /// <summary>The day with a gateway's report. It is the same instance if the report brings nothing new.</summary>
-    public ReadDay Apply(ReadShare report)
+    public ReadDay Apply(ReadShare report, DateTimeOffset? countedAt = null)
     {
         if (IsClosed || Shares.Any(share => share.Gateway == report.Gateway && share.Includes(report)))
             return this;
@@ -62,13 +65,19 @@ internal sealed record ReadDay : ExtensibleRecord, IDocument
                             Visits = VisitCounts.Sum([share.Visits], limit: 0),
                         }
             );
-        return this with { Shares = [.. shares] };
+        var before = Shares.FirstOrDefault(share => share.Gateway == report.Gateway);
+        return this with
+        {
+            Shares = [.. shares],
+            Minutes = countedAt is { } time ? ReadMinute.Add(Minutes, before, report, time) : Minutes,
+        };
     }
 
     public ReadDay Close() =>
         this with
         {
             IsClosed = true,
+            Minutes = [],
             Shares =
             [
                 new("", Count(), Rank(Shares).Take(DailyReads.MaxArticles).ToDictionary())

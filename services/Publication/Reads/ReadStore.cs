@@ -16,7 +16,12 @@ internal sealed class ReadStore(DocumentCollection<ReadDay> days, IOptions<SiteO
     public DateOnly Today =>
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), site.Value.FindZone()).DateTime);
 
-    public async Task RecordAsync(string gateway, DailyReads reads, CancellationToken cancellation)
+    public async Task RecordAsync(
+        string gateway,
+        DailyReads reads,
+        CancellationToken cancellation,
+        DateTimeOffset? countedAt = null
+    )
     {
         var (id, share) = (
             ReadDay.GetId(reads.Day),
@@ -26,7 +31,7 @@ internal sealed class ReadStore(DocumentCollection<ReadDay> days, IOptions<SiteO
                 Sponsors = reads.Sponsors,
             }
         );
-        await days.UpsertAsync(id, known => (known ?? new() { Id = id }).Apply(share), cancellation);
+        await days.UpsertAsync(id, known => (known ?? new() { Id = id }).Apply(share, countedAt), cancellation);
         // Days end by the reports' dates, because after an outage the queue still has reports of past days.
         var reached = reads.Day < Today ? reads.Day : Today;
         var ended = await days.ListAsync(
@@ -45,6 +50,14 @@ internal sealed class ReadStore(DocumentCollection<ReadDay> days, IOptions<SiteO
             new(ReadDay.ById.AtLeast(ReadDay.GetId(first)), ReadDay.ById.AtMost(ReadDay.GetId(last))),
             cancellation
         );
+
+    /// <summary>The counts of each of the last 60 minutes that had any.</summary>
+    public async Task<List<ReadShare>> ListLastHourAsync(CancellationToken cancellation)
+    {
+        var start = time.GetUtcNow() - ReadMinute.KeptTime;
+        var minutes = (await ListAsync(Today.AddDays(-1), Today, cancellation)).SelectMany(day => day.Minutes);
+        return [.. minutes.Where(minute => minute.Start > start).Select(minute => minute.Counts)];
+    }
 
     private static DocumentCondition<ReadDay> Before(DateOnly day) => ReadDay.ById.LessThan(ReadDay.GetId(day));
 }

@@ -22,6 +22,8 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
 
     private static readonly TimeSpan HeadlineLimit = TimeSpan.FromSeconds(3);
 
+    private static Problem BadLimit => new($"limit: give a number from 0 to {MaxArticles}.");
+
     public static void Add(WebApplicationBuilder builder)
     {
         builder.Services.AddDocuments(ServiceOptions.IngestionName, ReadDay.Schema);
@@ -30,6 +32,16 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
 
     public static void Map(RouteGroupBuilder api)
     {
+        var limit = new ApiParameter(
+            "limit",
+            $"Number of articles, sites and campaigns, 0 to {MaxArticles}; 10 by default.",
+            IsInteger: true
+        );
+        api.MapGet("/reads/hour", (HttpRequest request, ReadsApi reads) => reads.GetHourAsync(request))
+            .WithSummary("Count the reads of the last hour, by article and by referring site")
+            .WithDescription("Each minute keeps its 50 most read articles and its 50 most frequent sites.")
+            .WithMetadata(limit)
+            .ProducesProblem(400);
         var group = api.MapGroup("")
             .ProducesProblem(400)
             .WithMetadata(
@@ -47,13 +59,7 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
                 "The response has every day of the period, the oldest first, in the publication's time zone. A key "
                     + $"with a section limit gets its articles from among the site's {MaxCandidates} most read."
             )
-            .WithMetadata(
-                new ApiParameter(
-                    "limit",
-                    $"Number of articles, sites and campaigns, 0 to {MaxArticles}; 10 by default.",
-                    IsInteger: true
-                )
-            );
+            .WithMetadata(limit);
         group
             .MapGet("/articles/{id}/reads", (string id, HttpRequest request, ReadsApi reads) =>
                 reads.GetAsync(request, id)
@@ -73,13 +79,31 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
         return report.Ok ? TypedResults.Ok(report.Value) : report.Problem.ToHttpResult();
     }
 
+    private async Task<Results<Ok<HourReport>, ProblemHttpResult>> GetHourAsync(HttpRequest request)
+    {
+        if (ReadNumber(request, "limit", 10) is not (>= 0 and <= MaxArticles and var limit))
+            return BadLimit.ToHttpResult();
+        var cancellation = request.HttpContext.RequestAborted;
+        var minutes = await reads.ListLastHourAsync(cancellation);
+        var articles = await DescribeAsync(
+            ReadDay.Rank(minutes),
+            limit,
+            RequestActor.GetSections(request),
+            cancellation
+        );
+        if (!articles.Ok)
+            return articles.Problem.ToHttpResult();
+        var visits = VisitCounts.Sum(minutes.Select(minute => minute.Visits), limit);
+        return TypedResults.Ok(new HourReport(minutes.Sum(minute => minute.Total), articles.Value, visits));
+    }
+
     private async Task<Result<ReadReport>> ReadAsync(HttpRequest request, string? id, CancellationToken cancellation)
     {
         var last = reads.Today;
         if (ReadNumber(request, "days", 30) is not (>= 1 and <= ReadStore.KeptDays and var count))
             return new Problem($"days: give a number from 1 to {ReadStore.KeptDays}.");
         if (ReadNumber(request, "limit", 10) is not (>= 0 and <= MaxArticles and var limit))
-            return new Problem($"limit: give a number from 0 to {MaxArticles}.");
+            return BadLimit;
         if (
             (string?)request.Query["to"] is { } to
             && !(DateOnly.TryParseExact(to, "O", CultureInfo.InvariantCulture, default, out last) && last.Year >= 2000)

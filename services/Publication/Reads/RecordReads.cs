@@ -12,6 +12,6 @@ internal sealed class RecordReads(ReadStore reads) : IConsumer<ArticlesRead>
     public async Task Consume(ConsumeContext<ArticlesRead> context)
     {
         foreach (var day in context.Message.Days ?? [])
-            await reads.RecordAsync(context.Message.Gateway, day, context.CancellationToken);
+            await reads.RecordAsync(context.Message.Gateway, day, context.CancellationToken, context.Message.CountedAt);
     }
 }

@@ -189,6 +189,8 @@ public sealed class ArticlesClient(IngestionClient api)
             ? api.GetAsync<ReadReport>($"/api/reads{days:days}")
             : api.GetAsync<ReadReport>($"/api/articles/{id}/reads{days:days}");
 
+    public Task<Result<HourReport>> CountLastHourAsync() => api.GetAsync<HourReport>($"/api/reads/hour");
+
     private Task<Result<WriteOutcome>> PatchAsync(string id, object patch, int version) =>
         api.SendAsync<WriteOutcome>(HttpMethod.Patch, $"/api/articles/{id}", patch, version);
 }

@@ -26,6 +26,8 @@ export async function loadFragment(path: string): Promise<DocumentFragment> {
 
 /** A list that follows the server. Its rows have a data-key. Unchanged rows are not touched, so the focus stays. */
 export class LiveList {
+  intervalMs = refreshMs;
+  isPaused = false;
   private readonly sources = new WeakMap<Element, string>();
   private requests = 0;
 
@@ -42,11 +44,11 @@ export class LiveList {
   ) {
     for (const row of list.children) this.sources.set(row, row.outerHTML);
     const poll = async () => {
-      if (!document.hidden) await this.refresh();
-      setTimeout(() => void poll(), refreshMs);
+      if (!document.hidden && !this.isPaused) await this.refresh();
+      setTimeout(() => void poll(), this.intervalMs);
     };
     setTimeout(() => void poll(), refreshMs);
-    document.addEventListener('visibilitychange', () => void (document.hidden || this.refresh()));
+    document.addEventListener('visibilitychange', () => void (document.hidden || this.isPaused || this.refresh()));
   }
 
   async refresh(): Promise<void> {
