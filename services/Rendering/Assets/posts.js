@@ -12,6 +12,22 @@
   const find = id => document.getElementById('post-' + id),
     waiting = new Map();
 
+  // The link in the header follows the list, so it keeps no word of a withdrawn post.
+  const newest = document.querySelector('.newest-post a');
+  if (newest)
+    new MutationObserver(() => {
+      const post = list.firstElementChild;
+      if (!post) return newest.parentElement.remove();
+      const time = post.querySelector('time');
+      newest.href = '#' + post.id;
+      newest.querySelector('time').textContent = new Date(time.dateTime).toLocaleTimeString(
+        digits ? `${document.documentElement.lang}-u-nu-${digits}` : document.documentElement.lang,
+        { timeStyle: 'short' },
+      );
+      newest.querySelector('time').dateTime = time.dateTime;
+      newest.querySelector('span').textContent = post.querySelector('h3, .body').textContent;
+    }).observe(list, { childList: true });
+  
   // Changes the page above an element, which stays where it is on the screen. What is below the screen may move.
   const settle = (still, change) => {
     const before = still?.getBoundingClientRect().top;

@@ -92,6 +92,9 @@ internal sealed record ArticleModel
     /// <summary>The lead picture alone, without its caption.</summary>
     public PictureModel? Picture { get; init; }
 
+    /// <summary>On a running live blog: a link to its newest post, for the header. Only phones show it.</summary>
+    public SafeHtml NewestPost { get; init; }
+
     // The lead in another size; null unless it is a picture.
     internal Func<PicturePlacement, SafeHtml>? RenderLead { get; init; }
 

@@ -91,6 +91,7 @@ internal static class ArticleView
             Model = CreateModel(article, context, strings) with
             {
                 Lead = media.Lead,
+                NewestPost = LivePostsView.RenderNewest(article, related.Posts, strings),
                 HasLeadPicture = media.LeadPicture is not null,
                 Picture = media.LeadPicture is null ? null : new(media.LeadPicture),
                 RenderLead = media.RenderLead,

@@ -66,6 +66,21 @@ internal static class LivePostsView
         );
     }
 
+    /// <summary>A link to the newest post of a running live blog, which on a phone is below the first screen.</summary>
+    public static SafeHtml RenderNewest(Article article, LivePostList list, UiStrings strings) =>
+        article.LiveEnded is null && !article.IsRetracted() && list is { IsFirstPage: true, Posts: [var post, ..] }
+            ? Component.Render(
+                "newest-post",
+                strings,
+                new
+                {
+                    post.Id,
+                    Time = new TimeModel(post.Published, strings),
+                    Title = GetTitle(post),
+                }
+            )
+            : SafeHtml.None;
+
     /// <summary>A post. Open pages get the same markup when it changes.</summary>
     public static SafeHtml RenderPost(
         Article article,
