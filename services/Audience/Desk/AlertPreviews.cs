@@ -1,10 +1,12 @@
 using Broadsheet.Audience.Push;
 using Broadsheet.Audience.Sendings;
-using Broadsheet.Clients;
 using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Rendering;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
+using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Audience.Desk;
@@ -37,7 +39,7 @@ internal sealed class AlertPreviews(
         {
             Draft = article with { Alert = null },
         };
-        var message = await rendering.RenderMessageAsync(order, cancellation).OrNullIfMissingAsync();
+        var message = (await rendering.RenderMessageAsync(order, cancellation).CatchOutageAsync()).Value;
         return new(devices, sent is not null, message?.Subject, message?.Summary);
     }
 }

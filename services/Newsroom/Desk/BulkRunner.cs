@@ -7,7 +7,7 @@ using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Site.Urls;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Newsroom.Desk;
 

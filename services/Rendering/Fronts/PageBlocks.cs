@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
+using Broadsheet.Rendering.Views;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Rendering.Fronts;

@@ -35,7 +35,7 @@ internal sealed record Splash(FrontShape Shape, Article Lead, IReadOnlyList<Arti
             && article.Language == lead.Language
             && article.MayBePromoted()
         );
-        var picked = FrontBlock.ListPicked(front.Blocks);
+        var picked = front.Blocks.SelectMany(block => block.ArticleIds).ToHashSet();
         var links = grouped
             .Select(place => front.Present(place.Article))
             .Concat(named.Concat(sameStory).Where(article => !front.Pins(article) && !picked.Contains(article.Id)))

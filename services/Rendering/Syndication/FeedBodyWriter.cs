@@ -69,16 +69,21 @@ internal static class FeedBodyWriter
     }
 
     /// <summary>
-    /// The text alone, with absolute addresses. Pictures in it are the site's own copies, if there are any.
+    /// The text alone, with absolute addresses. Pictures in it are the site's own copies, if there are any. A chart is
+    /// its table, which for other news systems <paramref name="keepsCharts"/> with its attributes.
     /// </summary>
-    public static string WriteText(SiteOptions site, Article article) =>
+    public static string WriteText(SiteOptions site, Article article, bool keepsCharts = false) =>
         article
             .Pictures.Where(picture => PictureView.HasOwnCopy(picture) && PictureView.IsInText(picture, article))
             .Aggregate(
                 FigureCaptions.CompletePlainly(
                     Paywall.RemoveMarker(
                         PaidLinks.Mark(
-                            FeedPlayers.ReplacePlaced(site, article, WriteTables(site, article)),
+                            FeedPlayers.ReplacePlaced(
+                                site,
+                                article,
+                                keepsCharts ? WithAbsoluteNoteLinks(site, article) : WriteTables(site, article)
+                            ),
                             article,
                             site
                         )

@@ -108,7 +108,7 @@ internal static class NewsMlWriter
         Text(xml, "headline", Presentation.Create(article, feed.Site).SponsoredHeadline);
         WithRole(xml, "description", "drol:summary", isWhole ? article.Standfirst : FeedContent.SummaryOf(article));
         xml.WriteEndElement();
-        if (isWhole && FeedBodyWriter.WriteText(feed.Site, article) is { Length: > 0 } body)
+        if (isWhole && FeedBodyWriter.WriteText(feed.Site, article, keepsCharts: true) is { Length: > 0 } body)
         {
             xml.WriteStartElement("contentSet", Namespace);
             xml.WriteStartElement("inlineData", Namespace);

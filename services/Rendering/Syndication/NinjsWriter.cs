@@ -86,7 +86,7 @@ internal static class NinjsWriter
                 .. article.Notes.Select(note => (FormatRole(note.Kind), (string?)note.Text)),
             ]
         );
-        if (isWhole && FeedBodyWriter.WriteText(feed.Site, article) is { Length: > 0 } body)
+        if (isWhole && FeedBodyWriter.WriteText(feed.Site, article, keepsCharts: true) is { Length: > 0 } body)
             WriteValues(json, "bodies", [("main", body)], "text/html");
         WriteList(
             json,

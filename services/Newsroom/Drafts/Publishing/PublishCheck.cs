@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -30,6 +31,8 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
 
     /// <summary>The id that the article has or will have, unless the checklist stops it.</summary>
     internal string ArticleId => Current?.Id ?? Preview!.Id;
+
+    internal ArticleAlert? StoredAlert => Current?.Article?["alert"].Deserialize<ArticleAlert>(JsonDefaults.Options);
 
     /// <summary>The fields to send.</summary>
     internal JsonObject Patch { get; init; } = [];

@@ -71,11 +71,7 @@ public sealed class AudienceClient(IHttpClientFactory clients, TimeProvider time
     /// <summary>The notification of an article, which need not be public. It waits only briefly.</summary>
     public Task<Result<AlertPreview>> PreviewAlertAsync(Article article) =>
         SendAsync<AlertPreview>(
-            new(HttpMethod.Post, $"{Root}/previews/alert")
-            {
-                Body = Paywall.Split(article) with { Restricted = null },
-                Timeout = TimeSpan.FromSeconds(4),
-            },
+            new(HttpMethod.Post, $"{Root}/previews/alert", article) { Timeout = TimeSpan.FromSeconds(4) },
             default
         );
 

@@ -6,6 +6,9 @@ public sealed record ArticleAlert : ExtensibleRecord
     public const int MaxTitle = 140;
     public const int MaxText = 240;
 
+    // A note that is sent together with the alert gets its time a moment later.
+    private static readonly TimeSpan SameChange = TimeSpan.FromSeconds(2);
+
     /// <summary>True if no device is to be notified, even of breaking news.</summary>
     public bool? IsWithheld { get; init; }
 
@@ -22,5 +25,5 @@ public sealed record ArticleAlert : ExtensibleRecord
 
     /// <summary>Whether its article has got a correction since, so that its words give way to the article's.</summary>
     public bool IsOutdated(Article article) =>
-        article.Notes.Any(note => note.Kind == ArticleNoteKind.Correction && !(note.Time <= At));
+        article.Notes.Any(note => note.Kind == ArticleNoteKind.Correction && !(note.Time <= At + SameChange));
 }
