@@ -50,8 +50,15 @@ public sealed class NewsroomOverviewTests
         await tab.CheckAsync("overview");
         await page.SetViewportSizeAsync(390, 844);
         await tab.CheckAsync("overview");
+        await Expect(page.Locator("#recent dd")).ToHaveTextAsync(["1", "1"]);
+        await Expect(page.Locator("[data-key=lastHour]"))
+            .ToContainTextAsync(new Regex(@"Ferry runs again\s*1.*search\.example\s*2", RegexOptions.Singleline));
         await OpenAsync("Ferry runs again");
         await Expect(page.Locator("#reads dd")).ToHaveTextAsync(["1", "1", "0"]);
+
+        await page.GotoAsync("/newsroom/overview");
+        await browser.Site.Reader.GetStringAsync(await browser.Site.WaitForPathAsync(story.Id));
+        await Expect(page.Locator("#recent dd")).ToHaveTextAsync(["2", "2"]);
 
         await page.SetViewportSizeAsync(1366, 660);
         foreach (var name in (string[])["Sources", "API keys", "Webhooks", "Mirrors", "Backups"])

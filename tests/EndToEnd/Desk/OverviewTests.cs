@@ -80,5 +80,10 @@ public sealed class OverviewTests
         var path = await site.WaitForPathAsync(id);
         for (var time = 0; time < times; time++)
             await site.Reader.GetStringAsync(path);
+        // Neither the fast path nor the ordinary one counts a crawler.
+        using var crawler = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = site.Address };
+        crawler.DefaultRequestHeaders.Add("User-Agent", "Examplebot/1.0");
+        await crawler.GetStringAsync(path);
+        await crawler.GetStringAsync(path + "?from=crawler");
     }
 }

@@ -249,6 +249,99 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         Assert.Equal((0, 1), (old.Requests.Count, fresh.Requests.Count));
     }
 
+    [Fact]
+    public async Task A_withheld_alert_survives_a_new_copy_and_is_sent_later_once_in_the_desks_words()
+    {
+        await using var device = await SubscribeAsync(Breaking);
+        var story = await Letter.PublishAsync(new { urgency = 1, alert = new { isWithheld = true } });
+        await story.PostAsync(
+            new
+            {
+                urgency = 1,
+                standfirst = "By 91 votes.",
+                sponsoredBy = "Dairy",
+            }
+        );
+        await Site.AdvanceAsync(TimeSpan.FromHours(2));
+        Assert.Empty(device.Requests);
+        var before = await story.ReadAsync();
+        var url = "/newsroom/articles/" + story.Id;
+        Assert.Contains("is withheld", await Letter.Desk.GetPageAsync(url));
+
+        await Letter.Desk.SubmitAsync(
+            url + "/alert",
+            ("seen", before["version"] + "-published"),
+            ("alertTitle", "It is Quist")
+        );
+        await Site.SettleAsync();
+        Site.SkipTime(TimeSpan.FromMinutes(1));
+        await story.SendAsync("PATCH", new { alert = new { at = Site.Now } });
+        await Site.SettleAsync();
+
+        var shown = Assert.Single(device.Notifications);
+        Assert.Equal(
+            ("Sponsored by Dairy: It is Quist", "By 91 votes."),
+            ((string?)shown["title"], (string?)shown["body"])
+        );
+        Assert.Equal(before["article.updated"], (await story.ReadAsync())["article.updated"]);
+        Assert.Contains("has gone out", await Letter.Desk.GetPageAsync(url));
+    }
+
+    [Fact]
+    public async Task An_alert_waits_for_its_time_and_its_embargo_and_drops_words_that_were_corrected()
+    {
+        await using var device = await SubscribeAsync(("section", "counts"));
+        var alert = new { title = "It is Harker", at = Site.Now.AddHours(1) };
+        var timed = await Letter.PublishAsync(new { section = "Counts", alert });
+        var held = await Letter.PublishAsync(
+            new
+            {
+                section = "Counts",
+                alert,
+                embargo = Site.Now.AddHours(3),
+            }
+        );
+        Assert.Empty(device.Requests);
+
+        await Site.AdvancePastAsync(alert.at);
+        Assert.Equal([timed.Id], device.ArticleIds);
+        await using var further = await SubscribeAsync(Breaking);
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(5));
+        await timed.SendAsync("POST /notes", new { kind = "Correction", text = "It is Quist." });
+        await timed.SendAsync("PATCH", new { urgency = 1 });
+        await Site.SettleAsync();
+        Assert.Equal("First " + timed.Marker, (string?)Assert.Single(further.Notifications)["title"]);
+
+        await Site.AdvancePastAsync(alert.at.AddHours(2).AddSeconds(5));
+        Assert.Equal([timed.Id, held.Id], device.ArticleIds);
+    }
+
+    [Fact]
+    public async Task An_alert_has_no_members_text_and_does_not_stop_an_agencys_updates()
+    {
+        await ApiCall.SendAsync(Site, "PATCH /api/site/settings", new { accounts = true });
+        await using var device = await SubscribeAsync(Breaking);
+        var closed = await Letter.PublishAsync(
+            new
+            {
+                urgency = 1,
+                restrictedTo = "members",
+                alert = new { title = "New" },
+            }
+        );
+        Assert.DoesNotContain(closed.Marker[..9], Assert.Single(device.Notifications).ToJsonString());
+
+        var wire = new TestStory(Site);
+        await wire.SendWireAsync();
+        await wire.ReadAsync();
+        await wire.SendAsync("PATCH", new { alert = new { isWithheld = true } });
+        await wire.SendWireAsync(new { headline = "Newer", urgency = 1 });
+        await wire.WaitForPageAsync("Newer");
+        await Site.SettleAsync();
+
+        Assert.Single(device.Requests);
+    }
+
     private async Task<string> ReadRowAsync(TestStory story) =>
         (await Letter.Desk.GetPageAsync(TestNewsletter.Url + "?push"))
             .Split("<li>")

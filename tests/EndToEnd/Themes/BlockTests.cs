@@ -1,3 +1,4 @@
+using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using Broadsheet.Localization;
 using Broadsheet.Tests.EndToEnd.Guarantees;
@@ -180,6 +181,8 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
             ["""{"source":"latest","count":13}"""] = "count",
             ["""{"source":"latest","layout":"spiral"}"""] = "layout",
             ["""{"source":"chosen","articleIds":[null]}"""] = "articleIds",
+            ["""{"source":"chosen","table":1}"""] = "table",
+            ["""{"source":"latest","table":1}"""] = "table",
         };
         foreach (var (block, field) in cases)
         {
@@ -231,6 +234,197 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
         await ExpectAsync("i.more", "Held|Corrected", old);
         await CallAsync($"POST /api/articles/{ids[3]}/kill", new { reason = "Wrong" });
         await ExpectAsync("i.near", "F|C", old);
+    }
+
+    [Fact]
+    public async Task A_table_block_follows_an_embargo_a_correction_a_restriction_a_retraction_and_a_kill()
+    {
+        const string Body = "<table><tr><td>Other<td>1</table><table data-chart='bars'><tr><td>Harker<td>1,204</table>";
+        const string Figure = ".front-table .chart-value";
+        var id = await town.PostAsync(new { body = Body, embargo = site.Now.AddDays(1) });
+        await LaunchAsync(
+            new
+            {
+                source = "chosen",
+                articleIds = new[] { id },
+                table = 2,
+            }
+        );
+        await site.SettleAsync();
+        Assert.DoesNotContain("Harker", await front.GetPageAsync());
+
+        await ChangeAsync(new { embargo = (string?)null }, "1,204");
+        await ChangeAsync(new { body = Body.Replace("1,204", "1,240") }, "1,240");
+        await ChangeAsync(new { restrictedTo = "members" }, "");
+        await ChangeAsync(new { restrictedTo = Array.Empty<string>() }, "1,240");
+        await ChangeAsync(new { notes = new[] { new { kind = "Retraction", text = "Wrong" } } }, "");
+        await ChangeAsync(new { notes = Array.Empty<string>() }, "1,240");
+        await CallAsync($"POST /api/articles/{id}/kill", new { reason = "Wrong" });
+        await ExpectAsync(Figure, "");
+
+        async Task ChangeAsync(object patch, string figure)
+        {
+            await CallAsync($"PATCH /api/articles/{id}", patch);
+            await ExpectAsync(Figure, figure);
+        }
+    }
+
+    [Fact]
+    public async Task Picked_stories_win_over_the_automatic_top_and_the_blocks_above()
+    {
+        var ids = await town.PublishAsync(3);
+        var newest = await front.PostAsync(new { headline = "Newest" });
+        await site.WaitForPathAsync(newest);
+
+        await LaunchAsync(
+            new { source = "section", name = Name },
+            new { source = "chosen", articleIds = new[] { ids[1], newest } }
+        );
+
+        await ExpectAsync(".placed h3", "Story 0|Story 2|Story 1|Newest");
+    }
+
+    [Fact]
+    public async Task A_shape_groups_its_links_and_ends_with_its_story()
+    {
+        var held = await PostAsync("Held", 3, embargo: site.Now.AddDays(1));
+        var second = await PostAsync("Second", 2);
+        var lead = await town.PostAsync(new { headline = "Lead", relatedIds = new[] { held } });
+        await front.LaunchAsync(new { articleId = lead, shape = "package" }, new { articleId = second });
+        await ExpectAsync(".front-package :is(h2, h3)", "Lead|Second");
+        await CallAsync($"PATCH /api/articles/{held}", new { embargo = (string?)null });
+        await ExpectAsync(".front-package :is(h2, h3)", "Lead|Second|Held");
+
+        await front.LaunchAsync(new { articleId = lead, shape = "banner" }, new { articleId = second });
+        await ExpectAsync(".front-banner :is(h2, h3)", "Lead|Held");
+        await front.SendAsync($"POST /launches/{front.State["live.number"]}/undo");
+        await ExpectAsync(".front-package h2", "Lead");
+
+        await CallAsync($"POST /api/articles/{lead}/kill", new { reason = "Wrong" });
+        await ExpectAsync(".front-splash", "");
+        await front.WaitForOrderAsync(second);
+    }
+
+    [Fact]
+    public async Task A_theme_without_shapes_shows_the_stories_in_their_order()
+    {
+        var files = new Dictionary<string, byte[]>
+        {
+            ["theme.json"] = """{"name":"Plain","version":"1","contract":1}"""u8.ToArray(),
+            ["templates/list.liquid"] =
+                """
+                {{ list.content }}{% for card in list.cards %}<h3>{{ card.labelled_headline }}</h3>{% endfor %}
+                {{ list.pagination }}
+                """u8.ToArray(),
+        };
+        var theme = await CallAsync("POST /api/site/themes", ThemeZip.Write(files));
+        await CallAsync($"POST /api/site/themes/{theme["id"]}/activate");
+
+        await front.LaunchAsync(new { articleId = await PostAsync("Lead", 1), shape = "banner" });
+
+        await ExpectAsync("main h3", "Lead|Story 0|Story 1|Story 2");
+        Assert.Equal("false", (await front.SendAsync("GET"))["hasShapes"]);
+    }
+
+    [Fact]
+    public async Task A_card_follows_its_live_blog_and_a_post_leaves_other_pages_cached()
+    {
+        var blog = await front.PostAsync(new { kind = "Live" });
+        await site.WaitForPathAsync(await PostAsync("Other", 1));
+        await site.WaitForPathAsync(blog);
+        await CallAsync($"POST /api/articles/{blog}/posts", new { body = "<p>Polls close</p>" });
+        await ExpectAsync(".card-posts span", "Polls close");
+        await site.SettleAsync();
+        await Poll.UntilAsync("the other section in the cache", () => IsCachedAsync("/" + Name));
+
+        var post = await CallAsync(
+            $"POST /api/articles/{blog}/posts",
+            new
+            {
+                headline = "Quist wins",
+                body = "<p>By 91.</p>",
+                isKeyEvent = true,
+            }
+        );
+        await ExpectAsync(".card-posts span", "Quist wins");
+        Assert.True(await IsCachedAsync("/" + Name));
+        await CallAsync($"DELETE /api/articles/{blog}/posts/{post["id"]}");
+        await ExpectAsync(".card-posts span", "Polls close");
+
+        async Task<bool> IsCachedAsync(string path)
+        {
+            using var response = await site.Reader.GetAsync(path);
+            return response.Headers.GetValues("X-Cache").Single() == "hit";
+        }
+    }
+
+    [Fact]
+    public async Task An_article_lists_its_named_stories_first_once_they_are_public()
+    {
+        var held = await PostAsync("Held", 3, embargo: site.Now.AddDays(1));
+        var named = await PostAsync("Named", 2);
+        var path = await site.WaitForPathAsync(await town.PostAsync(new { relatedIds = new[] { held, named } }));
+        await ExpectAsync(".related .card:first-child h3", "Named", path);
+        using var response = await site.Reader.GetAsync(path);
+        Assert.DoesNotContain(held, response.Headers + await response.Content.ReadAsStringAsync());
+
+        await CallAsync($"PATCH /api/articles/{held}", new { embargo = (string?)null });
+
+        await ExpectAsync(".related .card:nth-child(-n + 2) h3", "Held|Named", path);
+    }
+
+    [Fact]
+    public async Task The_second_editor_of_a_block_sees_the_first_ones_change_and_can_replace_it()
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var url = $"/newsroom/fronts/{front.Id}/blocks";
+        await front.SendAsync("PUT /draft", """{"blocks":[{"source":"latest"}]}""");
+        var link = (await ParseAsync(await editor.GetPageAsync($"/newsroom/fronts/{front.Id}"))).QuerySelector(
+            ".fronts-blocks a"
+        );
+        var form = await ParseAsync(await editor.GetPageAsync(link!.GetAttribute("href")!));
+        await front.SendAsync("PUT /draft", """{"blocks":[{"source":"latest","title":"Theirs"}]}""");
+
+        form = await SaveAsync();
+        Assert.Contains("Theirs", form.QuerySelector(".fronts-theirs")!.TextContent);
+        await SaveAsync();
+
+        await front.SendAsync("GET");
+        Assert.Equal(("Mine", null), (front.State["blocks.0.title"], front.State["blocks.1"]));
+
+        static Task<IHtmlDocument> ParseAsync(string html) => new HtmlParser().ParseDocumentAsync(html);
+
+        async Task<IHtmlDocument> SaveAsync()
+        {
+            var hidden = form.QuerySelectorAll("main [type=hidden]")
+                .Select(input => (input.GetAttribute("name")!, input.GetAttribute("value") ?? ""));
+            using var response = await editor.PostFormAsync(url, [.. hidden, ("title", "Mine"), ("save", "")]);
+            return await ParseAsync(await response.Content.ReadAsStringAsync());
+        }
+    }
+
+    [Fact]
+    public async Task The_desk_marks_breaking_and_members_stories_and_adds_a_topic_to_several()
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        string[] ids =
+        [
+            await town.PostAsync(new { urgency = 1, topics = new[] { Name } }),
+            await town.PostAsync(new { restrictedTo = "members" }),
+        ];
+        await Task.WhenAll(ids.Select(site.WaitForPathAsync));
+        var url = "/newsroom?view=published&section=" + Name;
+        var desk = await new HtmlParser().ParseDocumentAsync(await editor.GetPageAsync(url));
+        Assert.Equal(
+            ["Breaking news", "For members"],
+            desk.QuerySelectorAll(".desk-mark").Select(mark => mark.TextContent).Order()
+        );
+
+        var items = desk.QuerySelectorAll("[name=item]").Select(box => ("item", box.GetAttribute("value")!));
+        await editor.SendFormAsync(url, [.. items, ("action", "topic"), ("topic", "Election"), ("confirm", "yes")]);
+
+        Assert.Equal("Election", (await CallAsync("GET /api/articles/" + ids[0]))["article.topics.1"]);
+        Assert.Equal("Election", (await CallAsync("GET /api/articles/" + ids[1]))["article.topics.0"]);
     }
 
     private Task<string> PostAsync(

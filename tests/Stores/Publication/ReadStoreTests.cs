@@ -84,6 +84,26 @@ public abstract class ReadStoreTests
         Assert.Equal(5, merge(elsewhere, backup).Count());
     }
 
+    [Fact]
+    public async Task The_last_hour_is_the_growth_of_each_gateways_reports_also_across_midnight()
+    {
+        time.Advance(TimeSpan.FromHours(10.5));
+        await RecordAsync("one", First, ("ferry", 500));
+        time.Advance(TimeSpan.FromMinutes(80));
+        await RecordAsync("one", First, ("ferry", 502), ("count", 30));
+        await RecordAsync("one", First, ("ferry", 502), ("count", 30));
+        await RecordAsync("other", First, ("count", 4));
+        time.Advance(TimeSpan.FromMinutes(20));
+        await RecordAsync("one", First.AddDays(1), ("count", 6));
+
+        Assert.Equal([("count", 40L), ("ferry", 2L)], ReadDay.Rank(await Store.ListLastHourAsync(None)));
+        time.Advance(TimeSpan.FromMinutes(45));
+        Assert.Equal([("count", 6L)], ReadDay.Rank(await Store.ListLastHourAsync(None)));
+
+        Task RecordAsync(string gateway, DateOnly day, params (string, int)[] articles) =>
+            Store.RecordAsync(gateway, Report(day, articles), None, time.GetUtcNow());
+    }
+
     private static DailyReads Report(DateOnly day, params (string Id, int Reads)[] articles) =>
         new()
         {

@@ -122,6 +122,14 @@ public sealed class EventFormatTests
         NoIndex = true,
         UnpublishAt = Noon.AddDays(1),
         TranslationOf = new() { Id = "bcdefghi23456777", Version = 1 },
+        RelatedIds = ["cdefghij23456777"],
+        Alert = new()
+        {
+            IsWithheld = false,
+            Title = "She stays",
+            Text = "Read why.",
+            At = Noon,
+        },
         Documents = [new() { MediaId = new('b', 32) }],
         Pin = 1,
         PinnedUntil = Noon.AddHours(5),
@@ -502,6 +510,7 @@ public sealed class EventFormatTests
             // Parts of events and responses, with times of their own.
             .Except([
                 typeof(Article),
+                typeof(ArticleAlert),
                 typeof(ListedArticle),
                 typeof(SiteRecord),
                 typeof(JobStatus),

@@ -90,13 +90,14 @@ public sealed partial class CuratedFrontTests
     }
 
     [Fact]
-    public void Latest_lists_the_newest_articles_each_with_a_time_and_no_band_repeats_them()
+    public void Latest_lists_the_newest_articles_below_the_top_each_with_a_time_and_no_band_repeats_them()
     {
         List<Article> articles = [Articles[0], Articles[1] with { Language = "ar" }, .. Articles[2..]];
         var html = Render(articles, [new() { ArticleId = articles[30].Id }], Now.AddHours(12));
         var latest = FindIds(Lines(), html);
         Assert.InRange(latest.Count, 6, 10);
-        Assert.Equal(articles.Take(latest.Count).Select(article => article.Id), latest);
+        var top = FindIds(Cards(), html.Split("class=\"latest\"")[0]);
+        Assert.Equal(articles.Select(article => article.Id).Except(top).Take(latest.Count), latest);
         Assert.Empty(FindIds(Cards(), html.Split("class=\"latest\"")[1]).Intersect(latest));
         Assert.Empty(articles.Take(24).Select(article => article.Id).Except(latest).Except(FindIds(Cards(), html)));
     }

@@ -114,7 +114,16 @@ public sealed class EarlierThemeTests
     public void A_theme_renders_the_built_in_partials_by_their_names_of_release_06()
     {
         string[] paths = ["templates/home.liquid", "partials/masthead.liquid"];
-        var package = Create([.. paths.Select(path => (path, ReadBuiltIn(path).Replace("'broadsheet-", "'")))]);
+        var package = Create([
+            .. paths.Select(path =>
+                (
+                    path,
+                    ReadBuiltIn(path)
+                        .Replace("'broadsheet-front", "'front")
+                        .Replace("'broadsheet-subscribe", "'subscribe")
+                )
+            ),
+        ]);
 
         Assert.Empty(ThemeChecker.Check(package).Errors);
         Assert.Contains("class=\"placed", RenderHomeWithBlocks(package));

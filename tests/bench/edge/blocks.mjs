@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-// CPU time of an uncached home page with twelve blocks, beside the automatic one, on SQLite and on MongoDB.
+// CPU time of an uncached home page with twelve blocks, and of one with a banner and a chart, beside the automatic one.
 //
 //   tests/bench/run blocks [--articles 400] [--rounds 3] [--pages 200] [--no-build]
 //
-// Each store is measured again with ten times the articles. The time is that of all the site's processes and of the
+// SQLite and MongoDB are measured again with ten times the articles. The time is that of all the site's processes and of the
 // database. An event on the broker drops the page before each request, and its cost is subtracted. Needs a broker and
 // MongoDB: see tests/backing/setup --help.
 import { cpu, median, options, table, until, uptime } from './servers.mjs';
@@ -21,7 +21,26 @@ const sources = [
   { source: 'latest' },
 ];
 
-async function arrange(site, blocks) {
+const wards = Array.from({ length: 12 }, (_, at) => `<tr><td>Ward ${at}<td>${900 + at}<td>${700 - at}`).join('');
+const results = {
+  ...article(0),
+  guid: 'results',
+  headline: 'The results',
+  body: `<table data-chart="bars"><tr><th>Ward<th>Harker<th>Quist${wards}</table>`,
+};
+
+async function listFronts(site) {
+  const headers = { Authorization: 'Bearer ' + KEY };
+  const response = await fetch(`${site.site}/api/articles?text=Harker`, { headers });
+  const [{ id }] = (await response.json()).articles;
+  return [
+    { slots: [], blocks: [] },
+    { slots: [], blocks: sources },
+    { slots: [{ articleId: id, shape: 'banner' }], blocks: [{ source: 'chosen', articleIds: [id], table: 1 }] },
+  ];
+}
+
+async function arrange(site, draft) {
   const headers = { Authorization: 'Bearer ' + KEY, 'Content-Type': 'application/json' };
   const send = async (method, path, body) => {
     const url = `${site.site}/api/site/fronts/home${path}`;
@@ -31,9 +50,10 @@ async function arrange(site, blocks) {
     return response.json();
   };
   await send('GET', '');
-  await send('PUT', '/draft', { blocks });
+  await send('PUT', '/draft', draft);
   const { shownBlocks } = await send('POST', '/launches', {});
-  if (shownBlocks.some(block => block.count < 4)) throw new Error('A block is not full. Use more articles.');
+  const isShort = shownBlocks.some((block, at) => block.count < (draft.blocks[at].table ? 1 : 4));
+  if (isShort) throw new Error('A block is not full. Use more articles.');
 }
 
 async function measure(site, tag) {
@@ -52,11 +72,12 @@ async function measure(site, tag) {
 }
 
 async function compare(site) {
-  const costs = [[], []];
+  const fronts = await listFronts(site);
+  const costs = fronts.map(() => []);
   for (let round = -WARM_UP_ROUNDS; round < rounds; round++) {
     const event = await measure(site, 'nothing');
-    for (const [at, blocks] of [[], sources].entries()) {
-      await arrange(site, blocks);
+    for (const [at, draft] of fronts.entries()) {
+      await arrange(site, draft);
       const cost = (await measure(site, 'home')) - event;
       if (round >= 0) costs[at].push(cost);
     }
@@ -71,12 +92,12 @@ for (const [store, open] of Object.entries({ SQLite: () => oneProcess({ broker: 
   for (const length of [articles, 10 * articles]) {
     console.error(`${store}, ${length} articles`);
     const texts = Array.from({ length }, (_, at) => ({ ...article(at), kind: at % 11 ? undefined : 'Analysis' }));
-    await publish(site, texts);
+    await publish(site, [results, ...texts]);
     await rest(site, 300);
-    const [automatic, blocks] = await compare(site);
-    rows.push([store, length, automatic, blocks, blocks / automatic]);
+    const [automatic, blocks, banner] = await compare(site);
+    rows.push([store, length, automatic, blocks, blocks / automatic, banner, banner / automatic]);
   }
 }
 console.log(`Median of ${rounds} rounds; load ${uptime()}`);
-table([['store', 'articles', 'automatic ms', 'blocks ms', 'ratio'], ...rows]);
+table([['store', 'articles', 'automatic ms', 'blocks ms', 'ratio', 'banner ms', 'ratio'], ...rows]);
 process.exit(0);

@@ -63,6 +63,17 @@ public sealed class VisitCounterTests
         Assert.Equal(name, days.Report().SelectMany(day => day.Visits!.Campaigns.Keys).SingleOrDefault());
     }
 
+    [Theory]
+    [InlineData("Mozilla/5.0 (compatible; bingbot/2.0; +http://www.bing.com/bingbot.htm)", true)]
+    [InlineData("facebookexternalhit/1.1 (+http://www.facebook.com/externalhit_uatext.php)", true)]
+    [InlineData("Twitterbot/1.0", true)]
+    [InlineData("Googlebot-News", true)]
+    [InlineData("Mozilla/5.0 (Linux; Android 12; CUBOT P80) Chrome/140.0 Mobile Safari/537.36", false)]
+    [InlineData("okhttp/4.12.0", false)]
+    [InlineData(Firefox, false)]
+    public void A_crawler_names_itself(string agent, bool isCrawler) =>
+        Assert.Equal(isCrawler, Crawlers.Include(agent));
+
     [Fact]
     public void A_flood_of_names_does_not_end_the_count()
     {
