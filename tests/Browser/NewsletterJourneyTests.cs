@@ -110,9 +110,9 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         await desk.CheckAsync("reader-import");
         await desk.Page.GetByLabel("true rows").SelectOptionAsync("Blocked");
         await PressAsync(desk.Page, "Check again");
-        await Expect(desk.Page.Locator("main .notice")).ToContainTextAsync("blocked: 1");
+        await Expect(desk.Page.Locator("main .notice:visible")).ToContainTextAsync("blocked: 1");
         await PressAsync(desk.Page, "Import");
-        await Expect(desk.Page.Locator("main .notice")).ToContainTextAsync("has done this");
+        await Expect(desk.Page.Locator("main .notice:visible")).ToContainTextAsync("has done this");
         await desk.Page.GotoAsync(TestNewsletter.Url + "/readers");
         await Expect(desk.Page.Locator(".sendings > li")).ToHaveCountAsync(2);
         await desk.CheckAsync("readers");
