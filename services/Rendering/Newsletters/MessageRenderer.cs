@@ -98,11 +98,11 @@ internal sealed class MessageRenderer(
             RestrictedTo = article.RestrictedTo,
         };
 
-    // An editor's words must not repeat what has been corrected since, and cannot drop a sponsor's label.
+    // An editor's words cannot drop a sponsor's label.
     private RenderedMessage DescribeAlert(Article article)
     {
         var usual = Describe(article);
-        if (article.Alert is not { } alert || alert.IsOutdated(article))
+        if (article.Alert is not { } alert)
             return usual;
         var reworded = article with { Headline = alert.Title ?? article.Headline };
         return usual with { Subject = Describe(reworded).Subject, Summary = alert.Text ?? usual.Summary };

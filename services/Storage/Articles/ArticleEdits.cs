@@ -69,6 +69,8 @@ internal static class ArticleEdits
             current = KeepByDesk(current, now) with { StatusBeforeOrder = change.To.Status };
         var merged = ArticleMerge.Merge(current.Article, change.From, change.To, fields);
         var before = current.Article;
+        if (!fields.Contains("alert"))
+            merged = merged with { Alert = merged.Alert?.Follow(before, merged) };
         var isSame = HasSame(before);
         if (isSame && ReferenceEquals(ArticleComparison.TakeDecorationMarks(before, merged), before))
             return current;

@@ -98,7 +98,7 @@ internal static class ReceivedCopies
             Notes = [.. current.Notes, .. received.Notes.Where(note => !current.Notes.Any(note.IsSameAs))],
             Story = received.Story ?? (StoryNames.IsGenerated(current.Story) ? current.Story : null),
             TranslationOf = received.TranslationOf ?? current.TranslationOf,
-            Alert = received.Alert ?? current.Alert,
+            Alert = received.Alert ?? current.Alert?.Follow(current, received),
             Names = [],
         };
     }

@@ -303,17 +303,16 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         );
         Assert.Empty(device.Requests);
 
+        await timed.SendAsync("POST /notes", new { kind = "Correction", text = "It is Quist." });
+        await held.SendAsync("PATCH", new { headline = "Recount", alert = new { alert.title } });
         await Site.AdvancePastAsync(alert.at);
         Assert.Equal([timed.Id], device.ArticleIds);
-        await using var further = await SubscribeAsync(Breaking);
-        await Site.AdvanceAsync(TimeSpan.FromMinutes(5));
-        await timed.SendAsync("POST /notes", new { kind = "Correction", text = "It is Quist." });
-        await timed.SendAsync("PATCH", new { urgency = 1 });
-        await Site.SettleAsync();
-        Assert.Equal("First " + timed.Marker, (string?)Assert.Single(further.Notifications)["title"]);
 
         await Site.AdvancePastAsync(alert.at.AddHours(2).AddSeconds(5));
-        Assert.Equal([timed.Id, held.Id], device.ArticleIds);
+        Assert.Equal(
+            ["First " + timed.Marker, alert.title],
+            device.Notifications.Select(shown => (string?)shown["title"])
+        );
     }
 
     [Fact]
@@ -337,6 +336,11 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         await wire.SendAsync("PATCH", new { alert = new { isWithheld = true } });
         await wire.SendWireAsync(new { headline = "Newer", urgency = 1 });
         await wire.WaitForPageAsync("Newer");
+        await wire.SendAsync("PATCH", new { standfirst = "By the desk." });
+        await wire.SendWireAsync(new { headline = "Newest", urgency = 1 });
+        await wire.ReadAsync();
+        await wire.SendAsync($"POST /proposals/{(await wire.SendAsync("GET /proposals"))["0.id"]}/take");
+        await wire.WaitForPageAsync("Newest");
         await Site.SettleAsync();
 
         Assert.Single(device.Requests);

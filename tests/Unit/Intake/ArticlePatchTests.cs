@@ -96,6 +96,8 @@ public sealed class ArticlePatchTests
             RestrictedTo = ["paid"],
             SponsoredBy = "Harbour Bank",
             Template = "wide",
+            RelatedIds = ["cdefghij23456777"],
+            Alert = new() { IsWithheld = true },
             SharePicture = new Picture { MediaId = new('a', 32), Address = "https://example.org/media/a" },
             CanonicalUrl = "https://example.org/first",
             NoIndex = true,
@@ -115,7 +117,7 @@ public sealed class ArticlePatchTests
             Assert.Null(ArticlePatch.Apply(full, patch, new SiteOptions(), Noon).Problem);
         }
         string[] neverMissing = ["headline", "body", "language", "firstPublished", "source", "status", "notes"];
-        string[] keptIfLeftOut = ["formerUrls", "restrictedTo", "translationOf"];
+        string[] keptIfLeftOut = ["formerUrls", "restrictedTo", "translationOf", "alert"];
         Assert.Equal(
             members.Except(neverMissing).Except(keptIfLeftOut).Order(),
             ChangeEffects

@@ -137,8 +137,12 @@ internal sealed class DraftPublisher(
             var earlier = current?.Article!["notes"]?.AsArray() ?? [];
             fields["notes"] = new JsonArray([.. earlier.Append(note).Select(one => one!.DeepClone())]);
         }
-        if (order.Alert is { } alert && alert != (check.StoredAlert ?? new()))
-            fields["alert"] = ArticlesClient.ToPatch(DateAlert(alert, check, time));
+        // Words that are sent again outlast a new headline.
+        if (
+            order.Alert is { } alert
+            && ((alert.Title ?? alert.Text) is not null || alert != (check.StoredAlert ?? new()))
+        )
+            fields["alert"] = ArticlesClient.ToPatch(alert);
         if (current is null)
         {
             // A translation without an embargo would take its original's.
@@ -162,15 +166,6 @@ internal sealed class DraftPublisher(
             ? await api.Articles.AddPlanAsync(current.Id, fields, at, current.Version)
             : await api.Articles.ChangeAsync(current.Id, fields, current.Version);
     }
-
-    // Words for a story that is out must count as newer than its corrections.
-    private ArticleAlert DateAlert(ArticleAlert alert, PublishCheck check, DateTimeOffset? time) =>
-        check.Current?.State == ArticleStates.Published && (alert.Title ?? alert.Text) is not null
-            ? alert with
-            {
-                At = time ?? clock.Now(),
-            }
-            : alert;
 
     // An attempt whose response was lost has stored the note together with the edits.
     private static bool HasArrived(JsonObject note, Draft draft, PublishCheck check) =>

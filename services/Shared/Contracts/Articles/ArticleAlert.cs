@@ -6,9 +6,6 @@ public sealed record ArticleAlert : ExtensibleRecord
     public const int MaxTitle = 140;
     public const int MaxText = 240;
 
-    // A note that is sent together with the alert gets its time a moment later.
-    private static readonly TimeSpan SameChange = TimeSpan.FromSeconds(2);
-
     /// <summary>True if no device is to be notified, even of breaking news.</summary>
     public bool? IsWithheld { get; init; }
 
@@ -23,7 +20,15 @@ public sealed record ArticleAlert : ExtensibleRecord
     /// </summary>
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>Whether its article has got a correction since, so that its words give way to the article's.</summary>
-    public bool IsOutdated(Article article) =>
-        article.Notes.Any(note => note.Kind == ArticleNoteKind.Correction && !(note.Time <= At + SameChange));
+    /// <summary>
+    /// The alert after a change that does not restate it. Its own words end with a new headline or a correction, so
+    /// that phones never get what the article no longer says.
+    /// </summary>
+    public ArticleAlert Follow(Article before, Article after)
+    {
+        var isCorrected = after.Notes.Any(note =>
+            note.Kind == ArticleNoteKind.Correction && !before.Notes.Any(note.IsSameAs)
+        );
+        return isCorrected || after.Headline != before.Headline ? this with { Title = null, Text = null } : this;
+    }
 }
