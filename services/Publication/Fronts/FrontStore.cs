@@ -82,6 +82,9 @@ internal sealed class FrontStore(
             front =>
                 front
                     .Rewrite(slot => articleIds.Contains(slot.ArticleId) ? null : slot)
+                    .RewriteBlocks(block =>
+                        block.Table is not null && block.ArticleIds.All(articleIds.Contains) ? null : block
+                    )
                     .RewriteBlocks(block => block with { ArticleIds = [.. block.ArticleIds.Except(articleIds)] }),
             cancellation
         );

@@ -35,9 +35,9 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
         var found = new List<BlockStories>();
         foreach (var (index, block) in current.Index())
         {
-            if (block.Table is { } number)
+            if (block is { Table: { } number, ArticleIds: [var id] })
             {
-                var article = await model.FindAsync(block.ArticleIds[0], cancellation);
+                var article = await model.FindAsync(id, cancellation);
                 found.Add(new(block, null, [], []) { Table = ShownTable.Find(article, number) });
                 continue;
             }

@@ -261,6 +261,8 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
         await ChangeAsync(new { notes = Array.Empty<string>() }, "1,240");
         await CallAsync($"POST /api/articles/{id}/kill", new { reason = "Wrong" });
         await ExpectAsync(Figure, "");
+        await CallAsync($"POST /api/articles/{id}/erase", new { });
+        Assert.Null((await front.SendAsync("GET"))["live.blocks.0"]);
 
         async Task ChangeAsync(object patch, string figure)
         {
