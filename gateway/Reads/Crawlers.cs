@@ -7,7 +7,20 @@ internal static class Crawlers
 {
     // They give a URL, call themselves compatible, or name their trade. "Cubot" is a phone.
     private static readonly SearchValues<string> Marks = SearchValues.Create(
-        ["://", "compatible", "bot/", "bot)", "bot-", "crawl", "spider", "headless", "preview", "lighthouse"],
+        [
+            "://",
+            "compatible",
+            "bot/",
+            "bot)",
+            "bot-",
+            "crawl",
+            "spider",
+            "headless",
+            "preview",
+            "lighthouse",
+            "whatsapp/",
+            "mediapartners",
+        ],
         StringComparison.OrdinalIgnoreCase
     );
 

@@ -40,6 +40,7 @@ public sealed class OverviewTests
             report["articles"]!.AsArray().Select(article => ((string)article!["id"]!, (int)article["reads"]!))
         );
         Assert.Equal(2, (int)(await GetAsync(origin, $"/api/articles/{match.Id}/reads"))["total"]!);
+        Assert.Equal(ferry.Id, (string?)(await GetAsync(origin, "/api/reads/hour"))["articles"]![0]!["id"]);
         Assert.Equal(0, (int)(await GetAsync(origin, "/api/reads?to=2020-01-01"))["total"]!);
         foreach (var query in (string[])["days=0", "days=401", "days=x", "limit=101", "to=3.5.2026", "to=0001-01-01"])
             Assert.Equal(400, (await ferry.SendAsync("GET /api/reads?" + query)).Status);
