@@ -155,8 +155,20 @@ internal static partial class BodyView
         }
     }
 
+    // Struck words would read as valid ones, and the figures of a chart are no sentence.
+    private static int SkipInExcerpt(string body, int open)
+    {
+        if (body.AsSpan(open).StartsWith(ChartMarkup.Start))
+            return FindEndOfTable(body, open);
+        var name = NameOfTag(body, open);
+        var close = name is "s" or "del" ? body.IndexOf($"</{name}>", open, StringComparison.Ordinal) : -1;
+        return EndOfTag(body, Math.Max(open, close));
+    }
+
     private static int FindEndOfTable(string body, int start) =>
-        body.IndexOf("</table>", start, StringComparison.Ordinal) + "</table>".Length;
+        body.IndexOf("</table>", start, StringComparison.Ordinal) is >= 0 and var end
+            ? end + "</table>".Length
+            : body.Length;
 
     /// <summary>
     /// Makes links to the site's own pages relative, so that readers of a mirror stay on it: they may be unable to
@@ -254,10 +266,19 @@ internal static partial class BodyView
         {
             var open = body.IndexOf('<', position) is var found and >= 0 ? found : body.Length;
             text.Append(body, position, Math.Min(open - position, length * 2));
-            position = open < body.Length ? EndOfTag(body, open) : open;
+            position = open < body.Length ? SkipInExcerpt(body, open) : open;
             if (
                 open < body.Length
-                && NameOfTag(body, open) is "/p" or "/h2" or "/h3" or "/h4" or "/li" or "br" or "/td" or "/th"
+                && NameOfTag(body, open)
+                    is "/p"
+                        or "/h2"
+                        or "/h3"
+                        or "/h4"
+                        or "/li"
+                        or "br"
+                        or "/td"
+                        or "/th"
+                        or "/caption"
             )
                 text.Append(' ');
         }

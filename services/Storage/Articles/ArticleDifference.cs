@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
 using Broadsheet.Text;
+using Broadsheet.Text.Charts;
 
 namespace Broadsheet.Storage.Articles;
 
@@ -44,6 +45,7 @@ internal sealed partial record ArticleDifference(
                         after[member]?.DeepClone()
                     )),
                 .. CompareLinks(from, to),
+                .. CompareCharts(from, to),
             ]
         )
         {
@@ -109,6 +111,14 @@ internal sealed partial record ArticleDifference(
         var (before, after) = (FindLinks(from), FindLinks(to));
         if (!before.SequenceEqual(after))
             yield return new("links", JsonSerializer.SerializeToNode(before), JsonSerializer.SerializeToNode(after));
+    }
+
+    private static IEnumerable<MemberChange> CompareCharts(Article from, Article to)
+    {
+        var before = ChartMarkup.ListSettings(from.Body);
+        var after = ChartMarkup.ListSettings(to.Body);
+        if (!before.SequenceEqual(after))
+            yield return new("charts", JsonSerializer.SerializeToNode(before), JsonSerializer.SerializeToNode(after));
     }
 
     // The cleaner writes the URL of a link or picture as its first attribute.

@@ -54,6 +54,41 @@ public sealed class ChartTests
         Assert.Empty(Read(CreateTable("A|1.204", "B|12.5", "C|3")).Doubts);
     }
 
+    [Theory]
+    [InlineData("<td>Ward<td>2022<td>2026", true)]
+    [InlineData("<td>Ward<td>2026", true)]
+    [InlineData("<td>Harbour<td>640", false)]
+    [InlineData("<th>Ward<th>2022<th>2026", false)]
+    public void A_first_row_that_may_be_headings_is_questioned(string row, bool isQuestioned)
+    {
+        var figures = string.Concat(Enumerable.Repeat("<td>1", row.Count(sign => sign == '<') - 1));
+
+        var doubts = Read($"<table data-chart='bars'><tr>{row}<tr><td>Mill{figures}</table>").Doubts;
+
+        Assert.Equal(isQuestioned, doubts.Any(doubt => doubt.Kind == ChartDoubtKind.NoHeadings));
+    }
+
+    [Fact]
+    public void Struck_words_are_no_part_of_a_number_or_an_excerpt_and_a_chart_is_no_excerpt()
+    {
+        var table = CreateTable("A|<s>900</s> 850", "B|<strong>400</strong>");
+
+        Assert.Equal([850, 400], Read(table).Rows.Select(row => row.Cells[0].Value));
+        Assert.Equal(
+            "Winner: Jones",
+            BodyView.Excerpt(Clean(table + "<p>Winner: <s>Smith</s> <em>Jones</em></p>"), 80)
+        );
+    }
+
+    [Fact]
+    public void The_settings_of_a_chart_can_be_compared() =>
+        Assert.Equal(
+            ["chart bars, unit Seats & votes"],
+            ChartMarkup.ListSettings(
+                Clean(CreateTable("A|1").Replace("<table ", "<table data-unit='Seats &amp; votes' "))
+            )
+        );
+
     [Fact]
     public void Bars_begin_at_zero_on_either_side()
     {

@@ -16,6 +16,9 @@ public enum ChartDoubtKind
 
     /// <summary>The cell or column has another sign than the first, such as percentages beside votes.</summary>
     OtherUnit,
+
+    /// <summary>The first row is drawn, but may be headings, such as years.</summary>
+    NoHeadings,
     NoNumbers,
     MergedCells,
     TooLarge,

@@ -55,6 +55,18 @@ public static partial class ChartMarkup
         return cell.HasAttribute(Omit) ? $"{colour} {Omit}=\"\"" : colour;
     }
 
+    /// <summary>The kind, unit, source and colours of each chart in a cleaned body, as one line each.</summary>
+    public static List<string> ListSettings(string body) =>
+        [
+            .. Chart()
+                .Matches(body)
+                .Select(chart => Setting().Matches(chart.Value).Select(Describe))
+                .Select(settings => string.Join(", ", settings)),
+        ];
+
+    private static string Describe(Match setting) =>
+        WebUtility.HtmlDecode($"{setting.Groups["name"].Value} {setting.Groups["value"].Value}").Trim();
+
     /// <summary>A cleaned body with ordinary tables in the place of its charts.</summary>
     /// <param name="body">The body.</param>
     /// <param name="writeNote">Writes the HTML that follows a table, from its unit and its source.</param>
@@ -79,6 +91,9 @@ public static partial class ChartMarkup
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Chart();
+
+    [GeneratedRegex(" data-(?<name>\\w+)=\"(?<value>[^\"]*)\"", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex Setting();
 
     [GeneratedRegex(
         $"(<t[hd](?: \\w+=\"\\d+\")*)(?: (?:{Colour}|{Omit})=\"[^\"]*\")+",

@@ -56,6 +56,8 @@ public sealed class ChartReader
         body.RemoveAll(row => row[0].IsOmitted);
         if (body.Exists(row => row.Exists(cell => cell.IsMerged)))
             return chart with { Doubts = [new(ChartDoubtKind.MergedCells)] };
+        if (head is null && body.Count > 1 && MayBeHeadings(grid[0]))
+            doubts.Add(new(ChartDoubtKind.NoHeadings, grid[0][0], grid[0][0].Text));
         var headings = head ?? grid[0].ConvertAll(cell => new ChartCell(cell.Row, cell.Index, ""));
         return AddFigures(chart, headings, body);
     }
@@ -69,6 +71,10 @@ public sealed class ChartReader
         static bool IsHead(IHtmlTableRowElement row) =>
             row.ParentElement?.NodeName == "THEAD" || row.Children.All(cell => cell.NodeName == "TH");
     }
+
+    // Several series need names, and a single one may be named by its year.
+    private static bool MayBeHeadings(List<ChartCell> row) =>
+        row is not [_, var only] || (only.Text.Length >= 4 && only.Text[..4].All(char.IsDigit));
 
     private Chart AddFigures(Chart chart, List<ChartCell> headings, List<List<ChartCell>> body)
     {

@@ -46,12 +46,14 @@ internal static class TableGrid
             ];
     }
 
-    /// <summary>The words of an element in one line, without references to notes.</summary>
+    /// <summary>The words of an element in one line, without struck ones and references to notes.</summary>
     public static string ReadText(IElement element)
     {
         var text = new StringBuilder();
         foreach (var node in element.Descendants())
         {
+            if (node.Ancestors().TakeWhile(outer => outer != element).Any(outer => outer.NodeName is "S" or "DEL"))
+                continue;
             if (node is IText words && words.Parent is not { NodeName: "A", Parent.NodeName: "SUP" })
                 text.Append(words.Data);
             // The digits of two lines, or of a number and its power, are no number together.
