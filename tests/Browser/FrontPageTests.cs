@@ -201,8 +201,9 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         const string ListUrls = "links => links.map(link => link.href)";
         var all = await page.Locator(".front :is(h3, li) > a").EvaluateAllAsync<string[]>(ListUrls);
         var shown = await page.Locator(".front :is(h3, li) > a:visible").EvaluateAllAsync<string[]>(ListUrls);
-        Assert.NotEqual(all, shown);
-        Assert.Equal(all.Distinct(), shown);
+        Assert.NotEmpty(await page.Locator(".latest li:visible").AllAsync());
+        Assert.Distinct(all);
+        Assert.Equal(all, shown);
         await page.Context.CloseAsync();
     }
 

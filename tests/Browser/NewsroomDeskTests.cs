@@ -24,7 +24,7 @@ public sealed class NewsroomDeskTests(BrowserFixture browser) : IClassFixture<Br
         await PressAsync(page, "j x ArrowDown j k x");
         await Expect(page.Locator("#selected")).ToHaveTextAsync("2 selected");
         await tab.CheckAsync("desk-selection");
-        await PressAsync(page, "a Tab Tab Tab Enter");
+        await PressAsync(page, "a Tab Tab Tab Tab Enter");
         await Expect(page.GetByRole(AriaRole.Region, new() { Name = "Moved to the bin: 2 of 2" })).ToBeFocusedAsync();
         Assert.Equal(ids[2..], await tab.Person.ListDeskAsync("view=mine"));
         await page.WaitUntilLoadedAsync();
