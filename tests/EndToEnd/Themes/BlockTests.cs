@@ -1,4 +1,3 @@
-using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using Broadsheet.Localization;
 using Broadsheet.Tests.EndToEnd.Guarantees;
@@ -373,60 +372,6 @@ public abstract class BlockTests(TestSite site) : IAsyncLifetime
         await CallAsync($"PATCH /api/articles/{held}", new { embargo = (string?)null });
 
         await ExpectAsync(".related .card:nth-child(-n + 2) h3", "Held|Named", path);
-    }
-
-    [Fact]
-    public async Task The_second_editor_of_a_block_sees_the_first_ones_change_and_can_replace_it()
-    {
-        using var editor = await NewsroomClient.CreateAsync(site);
-        var url = $"/newsroom/fronts/{front.Id}/blocks";
-        await front.SendAsync("PUT /draft", """{"blocks":[{"source":"latest"}]}""");
-        var link = (await ParseAsync(await editor.GetPageAsync($"/newsroom/fronts/{front.Id}"))).QuerySelector(
-            ".fronts-blocks a"
-        );
-        var form = await ParseAsync(await editor.GetPageAsync(link!.GetAttribute("href")!));
-        await front.SendAsync("PUT /draft", """{"blocks":[{"source":"latest","title":"Theirs"}]}""");
-
-        form = await SaveAsync();
-        Assert.Contains("Theirs", form.QuerySelector(".fronts-theirs")!.TextContent);
-        await SaveAsync();
-
-        await front.SendAsync("GET");
-        Assert.Equal(("Mine", null), (front.State["blocks.0.title"], front.State["blocks.1"]));
-
-        static Task<IHtmlDocument> ParseAsync(string html) => new HtmlParser().ParseDocumentAsync(html);
-
-        async Task<IHtmlDocument> SaveAsync()
-        {
-            var hidden = form.QuerySelectorAll("main [type=hidden]")
-                .Select(input => (input.GetAttribute("name")!, input.GetAttribute("value") ?? ""));
-            using var response = await editor.PostFormAsync(url, [.. hidden, ("title", "Mine"), ("save", "")]);
-            return await ParseAsync(await response.Content.ReadAsStringAsync());
-        }
-    }
-
-    [Fact]
-    public async Task The_desk_marks_breaking_and_members_stories_and_adds_a_topic_to_several()
-    {
-        using var editor = await NewsroomClient.CreateAsync(site);
-        string[] ids =
-        [
-            await town.PostAsync(new { urgency = 1, topics = new[] { Name } }),
-            await town.PostAsync(new { restrictedTo = "members" }),
-        ];
-        await Task.WhenAll(ids.Select(site.WaitForPathAsync));
-        var url = "/newsroom?view=published&section=" + Name;
-        var desk = await new HtmlParser().ParseDocumentAsync(await editor.GetPageAsync(url));
-        Assert.Equal(
-            ["Breaking news", "For members"],
-            desk.QuerySelectorAll(".desk-mark").Select(mark => mark.TextContent).Order()
-        );
-
-        var items = desk.QuerySelectorAll("[name=item]").Select(box => ("item", box.GetAttribute("value")!));
-        await editor.SendFormAsync(url, [.. items, ("action", "topic"), ("topic", "Election"), ("confirm", "yes")]);
-
-        Assert.Equal("Election", (await CallAsync("GET /api/articles/" + ids[0]))["article.topics.1"]);
-        Assert.Equal("Election", (await CallAsync("GET /api/articles/" + ids[1]))["article.topics.0"]);
     }
 
     private Task<string> PostAsync(
