@@ -60,9 +60,7 @@ internal static class ArticleListing
             (scanned, count) = (scanned + count, MaxLimit)
         )
         {
-            var page = named is not null
-                ? TakePage(named, position, count)
-                : await ReadAsync(store, subsets, keys, position, count, now, cancellation);
+            var page = await ReadPageAsync(position, count);
             var originals = await FindOriginalsAsync(store, page, cancellation);
             foreach (var stored in page)
             {
@@ -81,14 +79,30 @@ internal static class ArticleListing
                     SectionLimit.Includes(sections, current.Article)
                     && Matches(current, state, filter, now)
                     && (isOutdated || filter.Has != ArticleFilter.HasOriginalChange)
+                    && (filter.Has != ArticleFilter.HasDesk || ConcernsDesk(current, state, site.Value))
                 )
-                    found.Add(ToListed(current, now) with { OriginalChange = change });
+                    found.Add(ToListed(current, site.Value, now) with { OriginalChange = change });
             }
             if (page.Count < count)
                 return TypedResults.Ok(new ArticleListPage(found, null));
         }
         return TypedResults.Ok(new ArticleListPage(found, position.ToCursor()));
+
+        async Task<IReadOnlyList<StoredArticle>> ReadPageAsync(ListPosition place, int count)
+        {
+            if (named is not null)
+                return TakePage(named, place, count);
+            if (subsets is not [ArticleSubset.All] || filter.Has != ArticleFilter.HasDesk)
+                return await ReadAsync(store, subsets, keys, place, count, now, cancellation);
+            var first = filter.PublishedSince ?? DateTimeOffset.MinValue;
+            var last = filter.PublishedBefore ?? DateTimeOffset.MaxValue;
+            return await store.ListDeskStoriesAsync(first, last, place, count, cancellation);
+        }
     }
+
+    // The desk may schedule a change of a wire item that it has not touched yet.
+    private static bool ConcernsDesk(StoredArticle stored, string? state, SiteOptions site) =>
+        WireStories.IsDeskStory(stored, site) || (state == "scheduled" && stored.Plans.Any(plan => plan.IsDesk));
 
     // The smallest indexed sets that hold the whole list. An earlier release stored a plan as a text under embargo.
     private static ArticleSubset[] ChooseSubsets(string? state, ArticleFilter filter) =>
@@ -178,7 +192,7 @@ internal static class ArticleListing
 
     private static async Task<IReadOnlyList<StoredArticle>> FindOriginalsAsync(
         IArticleStore store,
-        List<StoredArticle> page,
+        IReadOnlyList<StoredArticle> page,
         CancellationToken cancellation
     ) =>
         page.Select(stored => stored.Article.TranslationOf?.Id).OfType<string>().Distinct().ToList() is [_, ..] ids
@@ -201,7 +215,7 @@ internal static class ArticleListing
     private static DateTimeOffset? FindNextPlan(StoredArticle stored) =>
         stored.Plans.FirstOrDefault(plan => plan.Problem is null)?.Time;
 
-    private static ListedArticle ToListed(StoredArticle stored, DateTimeOffset now) =>
+    private static ListedArticle ToListed(StoredArticle stored, SiteOptions site, DateTimeOffset now) =>
         new ListedArticle(
             stored.Id,
             stored.Article.Version,
@@ -218,5 +232,8 @@ internal static class ArticleListing
         )
         {
             NextPlan = FindNextPlan(stored),
+            ScheduledChanges = stored.Plans is [] ? null : [.. stored.Plans.Select(plan => plan.ToListed())],
+            SourceEmbargo = WireStories.FindEmbargo(stored, site, now),
+            IsUnreleased = stored.WasPublic ? null : true,
         }.AddDetails(stored.Article);
 }

@@ -250,17 +250,7 @@ internal static class DeskRoutes
         CancellationToken cancellation
     ) =>
         await editor.FindAsync(id, cancellation) is { } stored
-            ? TypedResults.Ok(
-                stored.Plans.Select(plan => new ListedPlan(
-                    plan.Id,
-                    plan.Time,
-                    plan.By,
-                    plan.Note,
-                    plan.GetFields(),
-                    plan.To.Headline,
-                    plan.Problem
-                ))
-            )
+            ? TypedResults.Ok(stored.Plans.Select(plan => plan.ToListed()))
             : ArticleHistory.NotFound(id);
 
     private static async Task<IResult> ListProposalsAsync(

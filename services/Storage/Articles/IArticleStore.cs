@@ -73,6 +73,18 @@ internal interface IArticleStore
         CancellationToken cancellation
     );
 
+    /// <summary>
+    /// Articles with a date of publication in a period that follow a position, in its order. Those that a feed or
+    /// document brought are left out unless the desk keeps them, so a busy wire costs nothing.
+    /// </summary>
+    Task<IReadOnlyList<StoredArticle>> ListDeskStoriesAsync(
+        DateTimeOffset since,
+        DateTimeOffset before,
+        ListPosition after,
+        int limit,
+        CancellationToken cancellation
+    );
+
     /// <summary>Articles whose <see cref="StoredArticle.Due"/> is not after a time, the earliest first.</summary>
     Task<IReadOnlyList<StoredArticle>> FindDueAsync(DateTimeOffset until, int limit, CancellationToken cancellation);
 

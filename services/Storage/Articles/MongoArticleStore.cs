@@ -306,6 +306,23 @@ internal sealed class MongoArticleStore : IArticleStore
             .Limit(limit)
             .ToListAsync(cancellation);
 
+    // Without the hint, MongoDB may walk the whole archive in the order of the list.
+    public async Task<IReadOnlyList<StoredArticle>> ListDeskStoriesAsync(
+        DateTimeOffset since,
+        DateTimeOffset before,
+        ListPosition after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        await articles
+            .Find(
+                MongoArticleSubsets.CreateDeskFilter(since, before, after),
+                new() { Hint = MongoArticleSubsets.DeskIndex }
+            )
+            .Sort(MongoArticleSubsets.CreateSort(after.IsNewestFirst))
+            .Limit(limit)
+            .ToListAsync(cancellation);
+
     public async Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(
         string id,
         int after,

@@ -10,6 +10,10 @@ namespace Broadsheet.Storage.Articles;
 /// </summary>
 internal static class MongoArticleSubsets
 {
+    public const string DeskIndex = "desk";
+
+    private const string Date = "article.firstPublished";
+    private const string Desk = "{ $or: [{ isFromSource: false }, { isKeptByDesk: true }] }";
     private const string ByTime = "{ storedAt: 1, _id: 1 }";
     private const string Withdrawn = "{ 'article.status': 'Withdrawn' }";
 
@@ -43,7 +47,17 @@ internal static class MongoArticleSubsets
                 index.Keys,
                 new CreateIndexOptions<StoredArticle> { Name = index.Name, PartialFilterExpression = index.Condition }
             )),
+            new(
+                $"{{ '{Date}': 1 }}",
+                new CreateIndexOptions<StoredArticle> { Name = DeskIndex, PartialFilterExpression = Desk }
+            ),
         ];
+
+    /// <summary>The filter for the desk's stories of a period that follow a position.</summary>
+    public static BsonDocument CreateDeskFilter(DateTimeOffset since, DateTimeOffset before, ListPosition after) =>
+        CreateFilter(ArticleSubset.All, after, default)
+            .Add("$and", new BsonArray { BsonDocument.Parse(Desk) })
+            .Add(Date, new BsonDocument { ["$gte"] = since.UtcDateTime, ["$lte"] = before.UtcDateTime });
 
     /// <summary>The filter for the articles of a subset that follow a position.</summary>
     public static BsonDocument CreateFilter(ArticleSubset subset, ListPosition after, DateTimeOffset now)

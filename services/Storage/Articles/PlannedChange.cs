@@ -33,6 +33,8 @@ internal sealed record PlannedChange : ExtensibleRecord
     /// <summary>The fields that the plan sets, whichever release made it.</summary>
     public IReadOnlyList<string> GetFields() => Fields ?? ArticleMerge.FindChanges(From, To);
 
+    public ListedPlan ToListed() => new(Id, Time, By, Note, GetFields(), To.Headline, Problem);
+
     /// <summary>
     /// An id for a new plan. Every write has its own revision, so no two plans of an article share one.
     /// </summary>

@@ -315,6 +315,22 @@ internal sealed class SqliteArticleStore : IArticleStore, IDisposable
             ("$limit", limit)
         );
 
+    public Task<IReadOnlyList<StoredArticle>> ListDeskStoriesAsync(
+        DateTimeOffset since,
+        DateTimeOffset before,
+        ListPosition after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        QueryArticlesAsync(
+            SqliteArticleSubsets.CreateDeskQuery(after.IsNewestFirst),
+            ("$stored", after.StoredAt.ToUnixTimeMilliseconds()),
+            ("$id", after.Id),
+            ("$since", since.ToUnixTimeSeconds()),
+            ("$before", before.ToUnixTimeSeconds()),
+            ("$limit", limit)
+        );
+
     public Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(
         string id,
         int after,

@@ -10,6 +10,9 @@ internal static class SqliteArticleSubsets
 {
     private const string ByTime = "stored_at, id";
     private const string Embargo = "unixepoch(json_extract(json, '$.article.embargo'))";
+    private const string Date = "unixepoch(json_extract(json, '$.article.firstPublished'))";
+    private const string Desk =
+        "(json_extract(json, '$.isFromSource') IS NOT 1 OR json_extract(json, '$.isKeptByDesk') IS 1)";
     private const string Withdrawn = "json_extract(json, '$.article.status') = 'Withdrawn'";
 
     private static readonly string Unerased = $"version < {Erasure.Version}";
@@ -46,7 +49,11 @@ internal static class SqliteArticleSubsets
             Indexes.Values.Select(index =>
                 $"CREATE INDEX IF NOT EXISTS {index.Name} ON articles ({index.Columns}) WHERE {index.Condition};"
             )
-        );
+        ) + $"CREATE INDEX IF NOT EXISTS articles_of_desk ON articles ({Date}) WHERE {Desk};";
+
+    /// <summary>The query of the desk's stories, with the period in whole seconds.</summary>
+    public static string CreateDeskQuery(bool isNewestFirst) =>
+        CreateQuery("articles_of_desk", $"{Desk} AND {Date} BETWEEN $since AND $before", isNewestFirst);
 
     /// <summary>
     /// The query of a subset, with <c>$stored</c>, <c>$id</c>, <c>$limit</c> and <c>$now</c> in seconds. It names its
@@ -60,6 +67,11 @@ internal static class SqliteArticleSubsets
             ArticleSubset.Embargoed => (Indexes[subset].Name, $"{Embargo} >= $now"),
             _ => (Indexes[subset].Name, Indexes[subset].Condition),
         };
+        return CreateQuery(index, condition, isNewestFirst);
+    }
+
+    private static string CreateQuery(string index, string condition, bool isNewestFirst)
+    {
         var (follows, direction) = isNewestFirst ? ("<", "DESC") : (">", "ASC");
         return $"""
             SELECT json, announced FROM articles INDEXED BY {index}

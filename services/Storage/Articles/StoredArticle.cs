@@ -76,6 +76,12 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>Whether it first came from a feed or in a document, and not from a client of the article API.</summary>
     public bool IsFromSource { get; init; }
 
+    /// <summary>True if the desk has released a copy from review.</summary>
+    public bool? IsReleased { get; init; }
+
+    /// <summary>The embargo of its source's latest copy, whatever time the desk has chosen.</summary>
+    public DateTimeOffset? SourceEmbargo { get; init; }
+
     /// <summary>The first version that readers got; 0 if none. Null if an earlier release stored the article.</summary>
     public int? FirstPublicVersion { get; init; }
 

@@ -122,6 +122,8 @@ internal sealed partial class ReviewDesk(
             {
                 By = by,
                 Note = PlainText.ToLine(request.Reason, MaxReason) ?? origin.Note ?? "Released from review.",
+                IsReleased = true,
+                SourceEmbargo = sent.Article.Embargo,
             },
         };
         var report = (await previewer.PreviewAsync([pending], [id], cancellation))[0];

@@ -14,6 +14,9 @@ public sealed record ArticleListQuery(int Limit, string? State = null, string? A
 
     public bool HasOriginalChange { get; init; }
 
+    /// <summary>Leaves out the wire items that the desk has not taken.</summary>
+    public bool IsDeskOnly { get; init; }
+
     /// <summary>Ids with commas between them.</summary>
     public string? Ids { get; init; }
 
@@ -35,4 +38,13 @@ public sealed record ArticleListQuery(int Limit, string? State = null, string? A
     public string? Kind { get; init; }
 
     public string? Language { get; init; }
+
+    internal string? Has =>
+        this switch
+        {
+            { HasProposals: true } => "proposals",
+            { HasOriginalChange: true } => "originalChange",
+            { IsDeskOnly: true } => "desk",
+            _ => null,
+        };
 }

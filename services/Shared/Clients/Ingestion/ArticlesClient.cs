@@ -28,7 +28,7 @@ public sealed class ArticlesClient(IngestionClient api)
                 + $"{query.After:after}{query.Text:text}{query.TranslationOf:translationOf}{query.Story:story}"
                 + $"{query.PublishedSince:publishedSince}{query.PublishedBefore:publishedBefore}{query.Ids:ids}"
                 + $"{query.Section:section}{query.Author:author}{query.Kind:kind}{query.Language:language}"
-                + $"{(query.HasProposals ? "proposals" : query.HasOriginalChange ? "originalChange" : null):has}"
+                + $"{query.Has:has}"
         );
 
     /// <summary>An article. One that was accepted but is not stored yet has version 0, and may lack content.</summary>

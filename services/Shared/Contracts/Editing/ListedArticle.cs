@@ -56,6 +56,15 @@ public sealed record ListedArticle(
     /// <summary>Time of the next scheduled change that is not stopped.</summary>
     public DateTimeOffset? NextPlan { get; init; }
 
+    /// <summary>Its scheduled changes, stopped ones too; absent if it has none.</summary>
+    public IReadOnlyList<ListedPlan>? ScheduledChanges { get; init; }
+
+    /// <summary>End of the embargo that its source has set; absent if there is none, or if it has passed.</summary>
+    public DateTimeOffset? SourceEmbargo { get; init; }
+
+    /// <summary>True if readers have never got it; otherwise absent.</summary>
+    public bool? IsUnreleased { get; init; }
+
     /// <summary>Media id of the lead picture.</summary>
     public string? Picture { get; init; }
 

@@ -33,6 +33,12 @@ public sealed record CopyOrigin : ExtensibleRecord
     /// <summary>The desk's edit, if the copy was changed in review.</summary>
     public ReviewEdit? Edit { get; init; }
 
+    /// <summary>True if the desk has released the copy from review.</summary>
+    public bool? IsReleased { get; init; }
+
+    /// <summary>The embargo with which a released copy came. The desk may have given the copy another.</summary>
+    public DateTimeOffset? SourceEmbargo { get; init; }
+
     /// <summary>See <see cref="ArticleTimeline.IsFileImport"/>.</summary>
     public bool? IsFileImport { get; init; }
 }

@@ -10,6 +10,9 @@ public sealed class ArticleFilter
     /// <summary>The value of <see cref="Has"/> for translations whose original has changed.</summary>
     public const string HasOriginalChange = "originalChange";
 
+    /// <summary>The value of <see cref="Has"/> for stories that the desk has written, edited or released.</summary>
+    public const string HasDesk = "desk";
+
     /// <summary>The most ids of one request, which then fits any server's limit for a URL.</summary>
     public const int MaxIds = 200;
 
@@ -50,14 +53,14 @@ public sealed class ArticleFilter
     public ArticleKind? Kind { get; private init; }
 
     /// <summary>
-    /// <c>proposals</c>, <c>plans</c>, <c>pin</c>, <see cref="HasOriginalChange"/> or null. <see cref="Matches"/> does
-    /// not check it.
+    /// <c>proposals</c>, <c>plans</c>, <c>pin</c>, <see cref="HasOriginalChange"/>, <see cref="HasDesk"/> or null.
+    /// <see cref="Matches"/> does not check it.
     /// </summary>
     public string? Has { get; private init; }
 
-    private DateTimeOffset? PublishedSince { get; init; }
+    public DateTimeOffset? PublishedSince { get; private init; }
 
-    private DateTimeOffset? PublishedBefore { get; init; }
+    public DateTimeOffset? PublishedBefore { get; private init; }
 
     /// <summary>Reads a query. An unknown value is an error, because an empty list would mislead.</summary>
     public static Result<ArticleFilter> Parse(
@@ -78,8 +81,8 @@ public sealed class ArticleFilter
         var (order, has, kind) = (Read(query, "order"), Read(query, "has"), Read(query, "kind"));
         var known = Enum.GetValues<ArticleKind>().Cast<ArticleKind?>().FirstOrDefault(one => IsSame($"{one}", kind));
         return order is not (null or "oldest" or "newest") ? new Problem("order: give oldest or newest.")
-            : has is not (null or "proposals" or "plans" or "pin" or HasOriginalChange)
-                ? new Problem("has: give proposals, plans, pin or originalChange.")
+            : has is not (null or "proposals" or "plans" or "pin" or HasOriginalChange or HasDesk)
+                ? new Problem("has: give proposals, plans, pin, originalChange or desk.")
             : kind is not null && known is null
                 ? new Problem($"kind: give one of {string.Join(", ", Enum.GetNames<ArticleKind>())}.")
             : new ArticleFilter(query, site)
