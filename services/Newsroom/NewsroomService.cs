@@ -28,6 +28,7 @@ using Broadsheet.Newsroom.Operations;
 using Broadsheet.Newsroom.Overview;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Sessions;
+using Broadsheet.Newsroom.Planning;
 using Broadsheet.Newsroom.Redirects;
 using Broadsheet.Newsroom.Settings;
 using Broadsheet.Newsroom.Social;
@@ -82,6 +83,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddIdempotency(Name);
         builder.AddDrafts();
         builder.AddDesk();
+        builder.AddPlanning();
         builder.AddSettingsPages();
         builder.Services.AddScoped<SetupChecklist>();
         builder.AddHistory();
@@ -126,6 +128,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapSetup();
         pages.MapSettings();
         pages.MapDesk();
+        pages.MapCalendar();
         pages.MapOverview();
         pages.MapAddress();
         OpsForwarder.Map(pages);

@@ -15,7 +15,7 @@ namespace Broadsheet.Newsroom.Desk;
 internal sealed class BulkRunner(
     DraftStore drafts,
     DraftWorkflow workflow,
-    ReviewNotices notices,
+    DraftNotifier notices,
     DraftPublisher publisher,
     SiteChecklist checklist,
     StoredArticles articles,

@@ -78,8 +78,10 @@ internal sealed class DeskLists(
         var page = await drafts.ListAsync(filter, cancellation);
         if (!page.Ok)
             return Fail(query, page.Problem);
-        // Only the article knows whether it is still on the site.
-        var sent = page.Value.Drafts.Where(draft => draft.State == DraftState.Published).ToList();
+        // Only the article knows whether it is still on the site. A mention is answered in the draft.
+        var sent = page
+            .Value.Drafts.Where(draft => draft.State == DraftState.Published && query.View != "waiting")
+            .ToList();
         var found = await stored.FindAllAsync(sent.Select(draft => draft.ArticleId!)).CatchOutageAsync();
         var rows = page.Value.Drafts.Select(draft =>
             draft.State == DraftState.Published && found.Value?.GetValueOrDefault(draft.ArticleId!) is { } article

@@ -12,12 +12,17 @@ public sealed record Draft : ExtensibleRecord, IDocument
 {
     internal static readonly DocumentField<Draft, string> ByArticle = new(draft => draft.Article);
     internal static readonly DocumentField<Draft, string?> ByArticleId = new(draft => draft.ArticleId);
+    internal static readonly DocumentField<Draft, string?> ByAssigneeId = new(draft => draft.AssigneeId);
     internal static readonly DocumentField<Draft, DateTimeOffset> ByChanged = new(draft => draft.Changed);
     internal static readonly DocumentField<Draft, string?> ByCopiedArticleId = new(draft => draft.CopiedArticleId);
+    internal static readonly DocumentField<Draft, DateTimeOffset?> ByDeadline = new(draft => draft.Deadline);
+    internal static readonly DocumentField<Draft, DateTimeOffset?> ByDeadlineCheck = new(draft => draft.DeadlineCheck);
     internal static readonly DocumentField<Draft, string?> ByDocument = new(draft => draft.Document);
+    internal static readonly DocumentField<Draft, string?> ByMentionedIds = new(draft => draft.MentionedIds);
     internal static readonly DocumentField<Draft, string?> ByOriginalId = new(draft => draft.OriginalId);
     internal static readonly DocumentField<Draft, string?> ByOwnerId = new(draft => draft.OwnerId);
     internal static readonly DocumentField<Draft, string?> ByPageId = new(draft => draft.PageId);
+    internal static readonly DocumentField<Draft, string?> ByPlannedDay = new(draft => draft.PlannedDay);
     internal static readonly DocumentField<Draft, DraftState> ByState = new(draft => draft.State);
     internal static readonly DocumentField<Draft, string?> ByWaitsFor = new(draft => draft.WaitsFor);
 
@@ -32,6 +37,14 @@ public sealed record Draft : ExtensibleRecord, IDocument
         [ByArticleId]
     )
     {
+        AddedIndexes =
+        [
+            [ByPlannedDay],
+            [ByDeadline],
+            [ByDeadlineCheck],
+            [ByMentionedIds],
+            [ByAssigneeId],
+        ],
         Holds = HeldData.Article | HeldData.Picture | HeldData.Person,
         People =
         [
@@ -48,6 +61,21 @@ public sealed record Draft : ExtensibleRecord, IDocument
             )
             {
                 Anonymise = (draft, _) => draft,
+            },
+            new(
+                PersonKind.Staff,
+                person => new(ByAssigneeId.Is(person.Id)),
+                draft => draft.Changed,
+                draft => new
+                {
+                    draft.Id,
+                    draft.Headline,
+                    draft.PlannedDay,
+                    draft.Deadline,
+                }
+            )
+            {
+                Anonymise = (draft, _) => DraftRules.SetTurn(draft with { AssigneeId = null, AssigneeName = null }),
             },
         ],
         RetentionReason = "The names on drafts and their comments are part of the editorial record.",
@@ -114,6 +142,21 @@ public sealed record Draft : ExtensibleRecord, IDocument
     public string? OwnerName { get; init; }
     public string? AssigneeId { get; init; }
     public string? AssigneeName { get; init; }
+
+    /// <summary>The desk's instructions for the story. It is no part of the content, so readers never get it.</summary>
+    public string? Brief { get; init; }
+
+    /// <summary>The day on which it should run, like <c>2027-05-17</c>. It schedules and dates nothing.</summary>
+    public string? PlannedDay { get; init; }
+
+    /// <summary>Time by which the text is due. Publishing or scheduling the draft removes it.</summary>
+    public DateTimeOffset? Deadline { get; init; }
+
+    /// <summary>The deadline, until a job has looked whether it was missed.</summary>
+    public DateTimeOffset? DeadlineCheck { get; init; }
+
+    /// <summary>Ids of the people for whom a comment waits, with spaces between them; null for none.</summary>
+    public string? MentionedIds { get; init; }
 
     /// <summary>Id of the person whose turn it is, <see cref="AnyEditor"/>, or null.</summary>
     public string? WaitsFor { get; init; }

@@ -21,4 +21,8 @@ public sealed record DraftComment(
     string? Quote,
     string? Parent,
     bool IsResolved
-) : ExtensibleRecord;
+) : ExtensibleRecord
+{
+    /// <summary>Ids of the people whom it mentions with <c>@</c>, and who have not commented since.</summary>
+    public IReadOnlyList<string>? WaitsFor { get; init; }
+}

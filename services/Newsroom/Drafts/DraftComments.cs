@@ -2,12 +2,22 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.People;
+using Broadsheet.Newsroom.Planning;
 using Broadsheet.Text;
 
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>Adds and resolves the comments of a draft.</summary>
-internal sealed class DraftComments(DraftStore store, Actor actor, AuditLog audit, UiText text, TimeProvider time)
+internal sealed class DraftComments(
+    DraftStore store,
+    PeopleDirectory people,
+    DraftNotifier notifier,
+    Actor actor,
+    AuditLog audit,
+    UiText text,
+    TimeProvider time
+)
 {
     /// <summary>The most characters of one comment.</summary>
     public const int MaxText = 10_000;
@@ -41,10 +51,25 @@ internal sealed class DraftComments(DraftStore store, Actor actor, AuditLog audi
             parent,
             IsResolved: false
         );
-        return await RecordAsync(
-            await store.ChangeAsync(id, draft => Add(draft, comment), cancellation),
-            "draft.commented"
+        var named = words.Contains('@') ? MentionRules.FindPeople(words, await people.ListAsync(cancellation)) : [];
+        List<Actor> told = [];
+        var added = await store.ChangeAsync(
+            id,
+            draft =>
+            {
+                var isRepeated = draft.Comments.Any(known => known.Id == comment.Id);
+                told = named.FindAll(person =>
+                    !isRepeated && person.Id != actor.Id && person.Reaches(draft.SectionPath)
+                );
+                return isRepeated
+                    ? draft
+                    : Add(draft, comment with { WaitsFor = told.Select(person => person.Id).ToList() });
+            },
+            cancellation
         );
+        if (added.Ok)
+            await notifier.QueueMentionAsync(added.Value, comment, told);
+        return await RecordAsync(added, "draft.commented");
     }
 
     public async Task<Result<Draft>> ResolveAsync(
@@ -59,30 +84,31 @@ internal sealed class DraftComments(DraftStore store, Actor actor, AuditLog audi
                 draft =>
                     draft.Comments.All(comment => comment.Id != commentId)
                         ? new Problem(text["error.notFound"], StatusCodes.Status404NotFound)
-                        : draft with
-                        {
-                            Comments =
-                            [
-                                .. draft.Comments.Select(comment =>
-                                    comment.Id == commentId ? comment with { IsResolved = isResolved } : comment
-                                ),
-                            ],
-                        },
+                        : MentionRules.SetComments(
+                            draft,
+                            draft.Comments.Select(comment =>
+                                comment.Id == commentId ? comment with { IsResolved = isResolved } : comment
+                            )
+                        ),
                 cancellation
             ),
             isResolved ? "draft.resolved" : "draft.reopened"
         );
 
-    private Result<Draft> Add(Draft draft, DraftComment comment) =>
-        draft.Comments.Any(known => known.Id == comment.Id) ? draft
-        : comment.Parent is not null && !draft.Comments.Any(known => known.Id == comment.Parent && known.Parent is null)
-            ? new Problem(text["error.notFound"], StatusCodes.Status404NotFound)
-        : draft.Comments.Count >= MaxComments || draft.Comments.Sum(known => known.Text.Length) > MaxTotalText
-            ? new Problem(
+    private Result<Draft> Add(Draft draft, DraftComment comment)
+    {
+        if (
+            comment.Parent is not null
+            && !draft.Comments.Any(known => known.Id == comment.Parent && known.Parent is null)
+        )
+            return new Problem(text["error.notFound"], StatusCodes.Status404NotFound);
+        if (draft.Comments.Count >= MaxComments || draft.Comments.Sum(known => known.Text.Length) > MaxTotalText)
+            return new Problem(
                 text["draft.error.comments", ("limit", MaxComments), ("length", MaxTotalText)],
                 StatusCodes.Status409Conflict
-            )
-        : draft with { Comments = [.. draft.Comments, comment] };
+            );
+        return MentionRules.AddComment(draft, comment, actor.Id);
+    }
 
     private async Task<Result<Draft>> RecordAsync(Result<Draft> result, string action)
     {

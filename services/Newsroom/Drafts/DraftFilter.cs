@@ -25,4 +25,16 @@ public sealed record DraftFilter(
 
     /// <summary>A time before which the last change was made.</summary>
     public DateTimeOffset? Before { get; init; }
+
+    public string? AssigneeId { get; init; }
+
+    /// <summary>The first planned day.</summary>
+    public DateOnly? PlannedSince { get; init; }
+
+    /// <summary>The day after the last planned day.</summary>
+    public DateOnly? PlannedBefore { get; init; }
+
+    public DateTimeOffset? DeadlineSince { get; init; }
+
+    public DateTimeOffset? DeadlineBefore { get; init; }
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Planning;
 using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 
@@ -21,11 +22,12 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
         )
             return new Problem(text["draft.error.filter", MaxLimit]);
         var found = new List<Draft>();
+        var mentioning = filter.View == "waiting" ? await ListMentioningAsync(filter, cancellation) : [];
         // A tenth more, so that a few blank drafts cost no second read.
         for (var size = filter.Limit + 1 + filter.Limit / 10; ; size *= 2)
         {
-            var page = await drafts.ListAsync(
-                new([.. view, Draft.ByChanged.AtMost(position.Changed)])
+            var read = await drafts.ListAsync(
+                new([.. view, .. SelectPlans(filter), Draft.ByChanged.AtMost(position.Changed)])
                 {
                     OrderBy = Draft.ByChanged,
                     IsDescending = true,
@@ -33,6 +35,11 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
                 },
                 cancellation
             );
+            var page = read.UnionBy(mentioning.Where(draft => draft.Changed <= position.Changed), draft => draft.Id)
+                .OrderByDescending(draft => draft.Changed)
+                .ThenBy(draft => draft.Id, StringComparer.Ordinal)
+                .Take(size)
+                .ToList();
             await sections.PrepareAsync(page.Where(draft => draft.ArticleId is not null && Matches(draft, filter)));
             foreach (var draft in page)
             {
@@ -74,6 +81,69 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
             && (isProposal ? origin.ProposalId : origin.ReviewTag) is not null
         );
 
+    /// <summary>The drafts outside the bin that are planned for a period, in one read.</summary>
+    public Task<List<Draft>> ListPlannedAsync(DateOnly since, DateOnly before, CancellationToken cancellation) =>
+        ListReachedAsync(
+            new([.. SelectPlans(new() { PlannedSince = since, PlannedBefore = before })])
+            {
+                OrderBy = Draft.ByPlannedDay,
+            },
+            cancellation
+        );
+
+    /// <summary>The drafts whose writers have missed their deadline, the longest overdue first.</summary>
+    public async Task<List<Draft>> ListOverdueAsync(DateTimeOffset now, CancellationToken cancellation)
+    {
+        var due = await ListReachedAsync(
+            new(Draft.ByDeadline.AtMost(now)) { OrderBy = Draft.ByDeadline },
+            cancellation
+        );
+        return due.FindAll(draft => PlanRules.IsOverdue(draft, now));
+    }
+
+    private async Task<List<Draft>> ListReachedAsync(DocumentQuery<Draft> query, CancellationToken cancellation)
+    {
+        var listed = (await drafts.ListAsync(query, cancellation))
+            .Where(draft => draft.State != DraftState.Binned)
+            .ToList();
+        await sections.PrepareAsync(listed);
+        var reached = new List<Draft>();
+        foreach (var draft in listed)
+            if (await sections.FollowAsync(draft, cancellation) is { } current && actor.Reaches(current.SectionPath))
+                reached.Add(current);
+        return reached;
+    }
+
+    private async Task<List<Draft>> ListMentioningAsync(DraftFilter filter, CancellationToken cancellation)
+    {
+        var query = new DocumentQuery<Draft>(
+            Draft.ByMentionedIds.GreaterThan(""),
+            Draft.ByMentionedIds.Contains(actor.Id)
+        );
+        var found = await drafts.ListAsync(
+            query.And([.. SelectPlans(filter)]) with
+            {
+                OrderBy = Draft.ByMentionedIds,
+            },
+            cancellation
+        );
+        return [.. found.Where(draft => MentionRules.WaitsFor(draft, actor.Id))];
+    }
+
+    private static IEnumerable<DocumentCondition<Draft>> SelectPlans(DraftFilter filter)
+    {
+        if (filter.AssigneeId is { } assigneeId)
+            yield return Draft.ByAssigneeId.Is(assigneeId);
+        if (filter.PlannedSince is { } first)
+            yield return Draft.ByPlannedDay.AtLeast(PlanRules.Format(first));
+        if (filter.PlannedBefore is { } end)
+            yield return Draft.ByPlannedDay.LessThan(PlanRules.Format(end));
+        if (filter.DeadlineSince is { } since)
+            yield return Draft.ByDeadline.AtLeast(since);
+        if (filter.DeadlineBefore is { } before)
+            yield return Draft.ByDeadline.LessThan(before);
+    }
+
     private DocumentCondition<Draft>[]? SelectView(string? view) =>
         view switch
         {
@@ -91,7 +161,7 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
         actor.Reaches(draft.SectionPath)
         && (filter.View == "mine" || actor.Authorization is not null || !IsUntouched(draft))
         // The article has its shared draft, and pages have a list of their own.
-        && !(draft.State == DraftState.Published && (draft.IsQuickFix || draft.IsPage))
+        && (filter.View == "waiting" || !(draft.State == DraftState.Published && (draft.IsQuickFix || draft.IsPage)))
         && !(draft.Changed < filter.Since || draft.Changed >= filter.Before)
         && (filter.State is null || draft.State == filter.State)
         && (
@@ -104,6 +174,7 @@ internal sealed class DraftLists(DocumentCollection<Draft> drafts, DraftSections
     // It stays among its owner's drafts, because their device may have words for it that were typed offline.
     private static bool IsUntouched(Draft draft) =>
         draft is { Version: 0, State: DraftState.Draft, ArticleId: null, AssigneeId: null, Comments: [] }
+        && draft is { Brief: null, PlannedDay: null, Deadline: null }
         && DraftArticle.IsBlank(draft.Article);
 
     private static bool ContainsWords(Draft draft, string words)

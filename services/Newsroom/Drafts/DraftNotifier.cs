@@ -2,32 +2,42 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Mail.Outbox;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Site;
-using Broadsheet.Site.Terms;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Drafts;
 
-/// <summary>Mails the people whose turn it has become, when somebody asks for a review or returns a draft.</summary>
-internal sealed class ReviewNotices(StaffOutbox outbox, PeopleDirectory people, Actor actor, IOptions<SiteOptions> site)
+/// <summary>Mails the people whom an actor's change of a draft concerns, if they may read it.</summary>
+internal sealed class DraftNotifier(StaffOutbox outbox, PeopleDirectory people, Actor actor, IOptions<SiteOptions> site)
 {
-    /// <summary>Call it once after all changes of a request, which may set both the state and the assignee.</summary>
+    /// <summary>Call it once after all changes of a request, so that nobody gets two mails about it.</summary>
     public async Task QueueAsync(Draft before, Draft after)
     {
-        if (FindOccasion(before, after) is not { } kind)
+        if (FindOccasion(before, after) is { } kind)
+        {
+            foreach (var person in ChooseRecipients(kind, after, await people.ListAsync()))
+                await AddAsync(DraftMails.Create(kind, person, after, site.Value));
             return;
-        // The draft's own name for its section is free text, and may be as secret as its headline.
-        var taxonomy = site.Value.GetTaxonomy();
-        var section = taxonomy.Find(TermKind.Section, taxonomy.ResolveSectionPath(after.SectionPath));
-        foreach (var person in ChooseRecipients(kind, after, await people.ListAsync()))
-            if (person.Id != actor.Id)
-                await outbox.AddAsync(
-                    StaffMail.Create(kind, person.Id, after.GetUrl()) with
-                    {
-                        ActorName = actor.Name,
-                        Section = section is null ? null : string.Join(" / ", section.Names),
-                    }
-                );
+        }
+        var isAssigned = after.AssigneeId != before.AssigneeId;
+        if (after.WaitsFor is null || after.AssigneeId is null || (!isAssigned && after.Deadline == before.Deadline))
+            return;
+        var topic = isAssigned ? DraftMails.Assigned : DraftMails.DeadlineChanged;
+        foreach (var person in await people.ListAsync())
+            if (person.Id == after.AssigneeId && person.Reaches(after.SectionPath))
+                await AddAsync(DraftMails.Create(topic, person, after, site.Value) with { Deadline = after.Deadline });
     }
+
+    public async Task QueueMentionAsync(Draft draft, DraftComment comment, IEnumerable<Actor> mentioned)
+    {
+        foreach (var person in mentioned)
+        {
+            var mail = DraftMails.Create(DraftMails.Mentioned, person, draft, site.Value);
+            await AddAsync(mail with { Id = $"{mail.Id}:{comment.Id}" });
+        }
+    }
+
+    private Task AddAsync(StaffMail mail) =>
+        mail.PersonId == actor.Id ? Task.CompletedTask : outbox.AddAsync(mail with { ActorName = actor.Name });
 
     private static StaffMailKind? FindOccasion(Draft before, Draft after) =>
         after.State switch

@@ -256,6 +256,9 @@ internal sealed class DraftOpener(
             Id = $"{draft.Id}-v{draft.Version}",
             Version = 0,
             LastSave = null,
+            PlannedDay = null,
+            Deadline = null,
+            DeadlineCheck = null,
             ShareSecret = null,
             ShareExpires = null,
         };

@@ -26,7 +26,7 @@ internal static class DraftRegistration
         services.AddScoped<DraftPreview>().AddScoped<DraftMail>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
         services.AddScoped<PublishFronts>();
-        services.AddScoped<ReviewNotices>().AddScoped<DraftInput>();
+        services.AddScoped<DraftNotifier>().AddScoped<DraftInput>();
         services
             .AddScoped<PageDrafts>()
             .AddScoped<PagePublisher>()

@@ -1,4 +1,5 @@
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Planning;
 using Broadsheet.Site.Terms;
 using Broadsheet.Text;
 
@@ -53,7 +54,7 @@ internal static class DraftRules
             var same => same,
         };
         // The edits of a published article belong to the person who begins them.
-        if (draft.State == DraftState.Published)
+        if (draft.State == DraftState.Published || PlanRules.IsTakenOver(draft, json, actor))
             draft = draft with { OwnerId = actor.Id, OwnerName = actor.Name };
         var editing = draft.Editing?.Add(actor.Name, now) ?? EditingPeriod.Begin(actor.Name, now);
         return Touch(SetArticle(draft, json, actor) with { State = state, Editing = editing }, actor, now);
@@ -81,15 +82,20 @@ internal static class DraftRules
             draft = draft with { AssigneeId = draft.OwnerId, AssigneeName = draft.OwnerName };
         else if (state == DraftState.Published || (state == DraftState.InReview && draft.AssigneeId == actor.Id))
             draft = draft with { AssigneeId = null, AssigneeName = null };
+        // A later correction must not count as overdue.
+        if (state == DraftState.Published)
+            draft = draft with { Deadline = null, DeadlineCheck = null };
         return Touch(draft with { State = state }, actor, now);
     }
 
     /// <summary>Notes who changed the draft, and whose turn it is now.</summary>
     public static Draft Touch(Draft draft, Actor actor, DateTimeOffset now) =>
+        SetTurn(draft with { Changed = now, ChangedBy = actor.Name });
+
+    /// <summary>Notes whose turn it is, by the state and the assignee.</summary>
+    public static Draft SetTurn(Draft draft) =>
         draft with
         {
-            Changed = now,
-            ChangedBy = actor.Name,
             WaitsFor = draft.State switch
             {
                 DraftState.InReview or DraftState.Ready => draft.AssigneeId ?? Draft.AnyEditor,

@@ -7,6 +7,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Planning;
 
 namespace Broadsheet.Newsroom.Drafts;
 
@@ -27,7 +28,8 @@ internal sealed class DraftWorkflow(
         JsonObject article,
         CancellationToken cancellation,
         bool isPage = false,
-        string? copiedArticleId = null
+        string? copiedArticleId = null,
+        Func<Draft, Result<Draft>>? plan = null
     )
     {
         var empty = new Draft
@@ -41,11 +43,11 @@ internal sealed class DraftWorkflow(
                 ?? (isPage ? PageDrafts.NoSection : DraftArticle.DefaultSectionPath),
         };
         empty = empty with { Editing = EditingPeriod.Begin(actor.Name, time.Now()) };
-        var draft = DraftRules.Touch(
-            DraftRules.SetArticle(empty, DraftArticle.Serialize(article), actor),
-            actor,
-            time.Now()
-        );
+        var filled = DraftRules.SetArticle(empty, DraftArticle.Serialize(article), actor);
+        var planned = plan?.Invoke(filled) ?? filled;
+        if (!planned.Ok)
+            return planned;
+        var draft = DraftRules.Touch(planned.Value, actor, time.Now());
         return await RecordAsync(await store.AddAsync(draft, cancellation), "draft.created");
     }
 
@@ -124,26 +126,35 @@ internal sealed class DraftWorkflow(
     }
 
     /// <summary>Sets the person whose turn it is; null for nobody.</summary>
-    public async Task<Result<Draft>> AssignAsync(string id, Actor? assignee, CancellationToken cancellation) =>
-        await RecordAsync(
-            await store.ChangeAsync(
-                id,
-                draft =>
-                    assignee?.Reaches(draft.SectionPath) == false
-                        ? new Problem(text["draft.error.assignee"])
-                        : DraftRules.Touch(
-                            draft with
-                            {
-                                AssigneeId = assignee?.Id,
-                                AssigneeName = assignee?.Name,
-                            },
-                            actor,
-                            time.Now()
-                        ),
-                cancellation
-            ),
-            "draft.assigned"
+    public async Task<Result<Draft>> AssignAsync(string id, Actor? assignee, CancellationToken cancellation)
+    {
+        string? formerName = null;
+        var assigned = await store.ChangeAsync(
+            id,
+            draft =>
+            {
+                if (assignee?.Reaches(draft.SectionPath) == false)
+                    return new Problem(text["draft.error.assignee"]);
+                formerName = draft.AssigneeName;
+                var next = draft with { AssigneeId = assignee?.Id, AssigneeName = assignee?.Name };
+                return DraftRules.Touch(next, actor, time.Now());
+            },
+            cancellation
         );
+        if (assigned.Ok && PlanRules.SignUnwritten(assigned.Value, formerName) is { } json)
+        {
+            var signed = await store.AppendAsync(
+                assigned.Value,
+                null,
+                draft => DraftRules.SetArticle(draft, json, actor),
+                cancellation
+            );
+            // Otherwise somebody has just begun to write, and the byline is theirs to set.
+            if (signed.Ok)
+                assigned = signed;
+        }
+        return await RecordAsync(assigned, "draft.assigned");
+    }
 
     /// <summary>Deletes a draft that is in the bin, for good. Its article stays.</summary>
     public async Task<Result<Draft>> DeleteAsync(string id, CancellationToken cancellation)

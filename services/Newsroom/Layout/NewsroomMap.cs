@@ -24,6 +24,7 @@ internal static class NewsroomMap
         new(NavigationPlace.Daily, "overview", "/newsroom/overview"),
         new(NavigationPlace.Daily, "all", "/newsroom"),
         new(NavigationPlace.Daily, "waiting", "/newsroom?view=waiting") { CountAsync = CountDraftsAsync },
+        new(NavigationPlace.Daily, "calendar", "/newsroom/calendar"),
         new(NavigationPlace.Daily, "inbox", "/newsroom/inbox", Permissions.Publish) { CountAsync = CountInboxAsync },
         new(NavigationPlace.Daily, "live", "/newsroom/live") { IsOffered = MayPost },
         new(NavigationPlace.Daily, "fronts", "/newsroom/fronts", Permissions.Publish),

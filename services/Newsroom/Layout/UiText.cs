@@ -73,6 +73,10 @@ public sealed class UiText(HttpContext context, IOptions<SiteOptions> site)
             .FormatTime(TimeZoneInfo.ConvertTime(time, site.Value.FindZone()), format)
             .Replace(",", this["time.comma"], StringComparison.Ordinal);
 
+    /// <summary>A day in the language's calendar.</summary>
+    public string FormatDay(DateOnly day, string format) =>
+        Catalog.FormatTime(new DateTimeOffset(day, TimeOnly.MinValue, TimeSpan.Zero), format);
+
     /// <summary>A time for a narrow column: with its hour in the current year, else with its year.</summary>
     public string FormatShort(DateTimeOffset time, DateTimeOffset now) =>
         FormatTime(time, FormatTime(time, "yyyy") == FormatTime(now, "yyyy") ? "d MMM, HH:mm" : "d MMM yyyy");

@@ -97,6 +97,9 @@ public sealed record Person : ExtensibleRecord, IDocument
     /// <summary>Whether the person has switched off the mail about their returned drafts.</summary>
     public bool IsReturnMailOff { get; set; }
 
+    /// <summary>Whether the person has switched off the mail about assignments, deadlines and mentions.</summary>
+    public bool IsPlanningMailOff { get; set; }
+
     internal string PageUrl => GetPageUrl(Id);
 
     internal bool IsAdministrator => Role == Role.Administrator && !IsDisabled;

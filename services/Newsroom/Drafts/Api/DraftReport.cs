@@ -45,6 +45,15 @@ public sealed record DraftReport(
     /// <summary>True for one person's fix of a live article, beside its shared draft.</summary>
     public bool? IsQuickFix { get; init; }
 
+    /// <summary>The desk's instructions, which readers never get; absent if there are none.</summary>
+    public string? Brief { get; init; }
+
+    /// <summary>The day on which it should run. It no longer counts once the article is scheduled or published.</summary>
+    public string? PlannedDay { get; init; }
+
+    /// <summary>Time by which the text is due. Publishing or scheduling the draft removes it.</summary>
+    public DateTimeOffset? Deadline { get; init; }
+
     /// <summary>
     /// The content fields of <c>POST /api/articles</c>, which are checked only when the draft is published. Absent in
     /// lists.
@@ -79,6 +88,9 @@ public sealed record DraftReport(
             IsPage = draft.IsPage ? true : null,
             PageId = draft.PageId,
             IsQuickFix = draft.IsQuickFix ? true : null,
+            Brief = draft.Brief,
+            PlannedDay = draft.PlannedDay,
+            Deadline = draft.Deadline,
         };
 
     /// <summary>Everything but the content, which an open editor has.</summary>

@@ -6,6 +6,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
+using Broadsheet.Newsroom.Planning;
 using Broadsheet.Web;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
@@ -13,23 +14,6 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// <summary>The endpoints of drafts. Programs call them with a key, the editor's script with a session.</summary>
 internal static class DraftsApi
 {
-    private static readonly object[] ListParameters =
-    [
-        new ApiParameter(
-            "view",
-            "`drafts` (the default) for all open ones, `mine` for the caller's own outside the bin, `waiting` for "
-                + "those that wait for the caller or for any editor, or `bin`."
-        ),
-        new ApiParameter("text", "Words that must all occur in the headline, standfirst or body, in any case."),
-        new ApiParameter("section", "The name or path of a section; its subsections are included."),
-        new ApiParameter(
-            "state",
-            "`Draft`, `InReview`, `Returned`, `Ready`, `Published` or `Binned`. It narrows the view, so `Binned` "
-                + "needs `view=bin`."
-        ),
-        new ApiParameter("owner", "A part of the owner's name, in any case."),
-    ];
-
     public static void MapDraftsApi(this RouteGroupBuilder drafts)
     {
         MapReads(drafts.MapGroup("").Require(Permissions.Read));
@@ -58,9 +42,9 @@ internal static class DraftsApi
     private static void MapReads(RouteGroupBuilder reads)
     {
         reads
-            .MapGet("", ListAsync)
+            .MapGet("", DraftListApi.ListAsync)
             .Paged(new StorePaging(DefaultLimit: 50, DraftLists.MaxLimit, "[0-9]+_.*"))
-            .WithMetadata(ListParameters)
+            .WithMetadata(DraftListApi.Parameters)
             .WithSummary("List drafts, the last changed first, without content and comments")
             .WithDescription(
                 "By default it has the drafts that are neither published nor in the bin. If you give several filters, "
@@ -120,11 +104,11 @@ internal static class DraftsApi
         one.MapPatch("", ChangeAsync)
             .AllowDiskReserve()
             .AcceptsJson<DraftChange>()
-            .WithSummary("Set the state or the assignee of a draft")
+            .WithSummary("Set the state, the assignee or the plan of a draft")
             .WithDescription(
                 "`Binned` and `Returned` leave a scheduled text on the schedule, unless you send `stopsSchedule`. A "
                     + "step that the draft's state does not allow gets 409, and an assignee who cannot reach its "
-                    + "section 400."
+                    + "section 400. A new `plannedDay` for a scheduled or published story gets 409."
             )
             .ProducesDraft()
             .ProducesProblem(409);
@@ -149,7 +133,7 @@ internal static class DraftsApi
             .WithSummary("Add a comment for colleagues")
             .WithDescription(
                 "Readers never see it. A draft holds 1,000 comments or 500,000 characters of them, and then responds "
-                    + "with 409. An unknown `parent` gets 404."
+                    + "with 409. An unknown `parent` gets 404. `@` before a person's name notifies them."
             )
             .ProducesDraft();
         one.MapPatch("/comments/{comment}", ResolveAsync)
@@ -192,26 +176,9 @@ internal static class DraftsApi
             .ProducesProblem(422);
     }
 
-    private static async Task<IResult> ListAsync(HttpRequest request, PageQuery page, DraftLists lists, UiText text)
-    {
-        var query = request.Query;
-        var state = Enum.GetValues<DraftState>()
-            .Cast<DraftState?>()
-            .FirstOrDefault(known => known.ToString()!.Equals(query["state"], StringComparison.OrdinalIgnoreCase));
-        if (state is null && query.ContainsKey("state"))
-            return new Problem(text["draft.error.state"]).At("state").ToResult();
-        var filter = new DraftFilter(query["view"], query["text"], query["section"], state, query["owner"], page.After)
-        {
-            Limit = page.Limit,
-        };
-        return (await lists.ListAsync(filter, request.HttpContext.RequestAborted))
-            .Then<DraftList>(found => new DraftList([.. found.Drafts.Select(DraftReport.Summarize)], found.Next))
-            .ToResult();
-    }
-
     private static Task<IResult> CreateAsync(
         HttpRequest request,
-        DraftWorkflow workflow,
+        StoryPlanner planner,
         DraftOpener opener,
         PageDrafts pages,
         DraftTranslator translator,
@@ -220,13 +187,23 @@ internal static class DraftsApi
     ) => JsonBody.HandleAsync<NewDraft>(request, async sent =>
         {
             var cancellation = request.HttpContext.RequestAborted;
+            var isPlanned = !sent.ToPlan().IsEmpty || sent.AssigneeId is not null;
+            if (isPlanned && (sent.ArticleId ?? sent.PageId) is not null)
+                return new Problem(text["plan.error.existing"]).ToResult();
             var draft = sent switch
             {
                 { ArticleId: null, PageId: null, TranslateTo: null, IsQuickFix: false } => input.Check(
                     sent.Article ?? [],
                     request.HttpContext,
                     "article."
-                ) ?? await workflow.CreateAsync(sent.Article ?? [], cancellation, sent.IsPage),
+                )
+                    ?? await planner.CreateAsync(
+                        sent.Article ?? [],
+                        sent.ToPlan(),
+                        sent.AssigneeId,
+                        cancellation,
+                        sent.IsPage
+                    ),
                 { Article: null, ArticleId: { } id, PageId: null, TranslateTo: null, IsPage: false } =>
                     await opener.OpenAsync(id, cancellation, sent.IsQuickFix),
                 {
@@ -272,8 +249,9 @@ internal static class DraftsApi
         HttpRequest request,
         DraftStore store,
         DraftWorkflow workflow,
+        StoryPlanner planner,
         PeopleDirectory people,
-        ReviewNotices notices,
+        DraftNotifier notices,
         UiText text
     ) => JsonBody.HandleAsync<DraftChange>(request, async change =>
         {
@@ -285,6 +263,9 @@ internal static class DraftsApi
             if (draft.Ok && change.AssigneeId is { Length: > 0 } && assignee?.Reaches(draft.Value.SectionPath) != true)
                 return new Problem(text["draft.error.assignee"]).ToResult();
             var before = draft.Value;
+            var plan = change.ToPlan();
+            if (draft.Ok && await planner.CheckAsync(draft.Value, plan) is { } unplannable)
+                return unplannable.ToResult();
             if (draft.Ok && change.State is { } state)
                 draft = Enum.IsDefined(state)
                     ? await workflow.MoveAsync(
@@ -295,6 +276,8 @@ internal static class DraftsApi
                         DraftPrecondition.Find(request)
                     )
                     : new Problem(text["draft.error.state"]);
+            if (draft.Ok && !plan.IsEmpty)
+                draft = await planner.ChangeAsync(before!, plan, cancellation);
             if (draft.Ok && change.AssigneeId is not null)
                 draft = await workflow.AssignAsync(id, assignee, cancellation);
             if (draft.Ok)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Broadsheet.Newsroom.Planning;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
 
@@ -21,4 +22,21 @@ internal sealed record NewDraft(
     string? TranslateTo,
     bool IsPage = false,
     bool IsQuickFix = false
-);
+)
+{
+    /// <summary>The person who is asked to write it, from <c>/api/people</c>. They become a missing byline.</summary>
+    public string? AssigneeId { get; init; }
+
+    /// <summary>The desk's instructions, as plain text of at most 10,000 characters. Readers never get them.</summary>
+    public string? Brief { get; init; }
+
+    /// <summary>The day on which it should run, like <c>2027-05-17</c>. It schedules and dates nothing.</summary>
+    public string? PlannedDay { get; init; }
+
+    /// <summary>
+    /// Time by which the text is due; without an offset in the publication's zone. A day alone means its end.
+    /// </summary>
+    public string? Deadline { get; init; }
+
+    internal PlanChange ToPlan() => new(Brief, PlannedDay, Deadline);
+}

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -6,8 +5,6 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
-using Broadsheet.Site.Terms;
-using Broadsheet.Site.Urls;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
 
@@ -67,20 +64,9 @@ internal static class DraftRoutes
             ["language"] = site.Value.Language,
             ["kind"] = isLive ? nameof(ArticleKind.Live) : null,
         };
-        if (actor.Sections?.Split(' ')[0] is { } path)
-            article["section"] = new JsonArray([
-                .. site
-                    .Value.GetTaxonomy()
-                    .Resolve(TermKind.Section, [.. path.Split('/').Select(slug => NameSection(slug, site.Value))])
-                    .Select(name => (JsonNode)name),
-            ]);
+        article["section"] = FirstSection.FindNames(actor, site.Value);
         return Open(await workflow.CreateAsync(article, request.HttpContext.RequestAborted));
     }
-
-    // A limit has only the section's path.
-    private static string NameSection(string slug, SiteOptions site) =>
-        site.Sections.Select(section => section.Name).FirstOrDefault(name => Slug.Create(name) == slug)
-        ?? CultureInfo.InvariantCulture.TextInfo.ToTitleCase(slug.Replace('-', ' '));
 
     private static async Task<IResult> LoadAsync(
         string id,

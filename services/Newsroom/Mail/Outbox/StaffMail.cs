@@ -46,6 +46,9 @@ public sealed record StaffMail(string Id, StaffMailKind Kind, string PersonId, s
     /// <summary>The facts that the text of its topic lists, in place of an actor.</summary>
     public string? Details { get; init; }
 
+    /// <summary>The deadline of the draft, if the mail names it.</summary>
+    public DateTimeOffset? Deadline { get; init; }
+
     /// <summary>True if it also goes to people who have switched notices off.</summary>
     public bool? IsMandatory { get; init; }
 

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Mail;
+using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Mail.Sending;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Newsroom.People.Links;
@@ -71,7 +72,8 @@ internal sealed partial class StaffMailJob(
                     mail.Details ?? mail.ActorName!,
                     mail.Section,
                     mail.DraftPath!,
-                    mail.IsMandatory == true
+                    mail.IsMandatory == true,
+                    mail.Deadline
                 );
         using var timeout = new CancellationTokenSource(SendTimeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
@@ -84,6 +86,8 @@ internal sealed partial class StaffMailJob(
         && mail.Kind switch
         {
             StaffMailKind.PasswordReset => person.PasswordHash is not null,
+            _ when mail.Topic?.StartsWith(DraftMails.PlanningPrefix, StringComparison.Ordinal) == true =>
+                !person.IsPlanningMailOff,
             StaffMailKind.ReviewRequest => mail.IsMandatory == true || !person.IsReviewMailOff,
             _ => !person.IsReturnMailOff,
         };

@@ -35,13 +35,16 @@ internal sealed class StaffMailComposer(IOptions<SiteOptions> site)
         string actor,
         string? section,
         string path,
-        bool isMandatory = false
+        bool isMandatory = false,
+        DateTimeOffset? deadline = null
     )
     {
         var mail = Compose(to.Email, to.Language, kind, site.Value.NewsroomAddressOf(path), actor);
         if (isMandatory)
             return mail;
         var where = section is null ? "" : Format(to.Language, "section", section) + "\n\n";
+        if (deadline is { } due)
+            where += Format(to.Language, "deadline", FormatTime(to.Language, due)) + "\n\n";
         var footer = Format(to.Language, "footer", site.Value.NewsroomAddressOf("/newsroom/account#mail"));
         return mail with { Text = $"{mail.Text}\n{where}{footer}\n" };
     }
@@ -55,6 +58,12 @@ internal sealed class StaffMailComposer(IOptions<SiteOptions> site)
     }
 
     private string Format(string? language, string key, string value) => Open(language)["staffMail." + key, value];
+
+    private string FormatTime(string? language, DateTimeOffset time)
+    {
+        var local = TimeZoneInfo.ConvertTime(time, site.Value.FindZone());
+        return $"{Open(language).FormatTime(local, "dddd d MMMM yyyy HH:mm")} ({site.Value.TimeZone})";
+    }
 
     private TextCatalog Open(string? language) =>
         site.Value.GetTexts().Open(TextSet.Newsroom, language, site.Value.Language);

@@ -69,6 +69,7 @@ internal sealed class AccountForms(
             {
                 IsReviewMailOff = !form.ContainsKey("reviews"),
                 IsReturnMailOff = !form.ContainsKey("returns"),
+                IsPlanningMailOff = !form.ContainsKey("planning"),
             }
         );
         return await FinishAsync("mailChosen");

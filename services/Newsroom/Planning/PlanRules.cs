@@ -1,0 +1,84 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Drafts;
+
+namespace Broadsheet.Newsroom.Planning;
+
+/// <summary>Decides, without reading or writing, what the plan of a story means.</summary>
+internal static class PlanRules
+{
+    /// <summary>The most characters of a brief.</summary>
+    public const int MaxBrief = 10_000;
+
+    // Each calendar that a language may use covers these years.
+    private const int FirstYear = 1901;
+    private const int LastYear = 2076;
+    private const string DayFormat = "yyyy-MM-dd";
+
+    /// <summary>Reads a day like <c>2027-05-17</c>; null if the text is none.</summary>
+    public static DateOnly? ParseDay(string? text)
+    {
+        var isDay = DateOnly.TryParseExact(text, DayFormat, CultureInfo.InvariantCulture, default, out var day);
+        return isDay && day.Year is >= FirstYear and <= LastYear ? day : null;
+    }
+
+    public static string Format(DateOnly day) => day.ToString(DayFormat, CultureInfo.InvariantCulture);
+
+    /// <summary>Reads a time. A day alone means its end.</summary>
+    public static DateTimeOffset? ParseDeadline(string text, TimeZoneInfo zone)
+    {
+        var time = WallTime.Parse(ParseDay(text) is null ? text : text + "T23:59", zone);
+        return time?.Year is >= FirstYear and <= LastYear ? time : null;
+    }
+
+    public static DateOnly GetDay(DateTimeOffset time, TimeZoneInfo zone) =>
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, zone).DateTime);
+
+    /// <summary>The time that a clock in the zone shows alike on another day.</summary>
+    public static DateTimeOffset MoveToDay(DateTimeOffset time, DateOnly day, TimeZoneInfo zone)
+    {
+        var clock = TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, zone).DateTime);
+        return WallTime.Parse(day.ToDateTime(clock).ToString("O"), zone)!.Value;
+    }
+
+    /// <summary>Whether the deadline has passed while the text is still with its writer.</summary>
+    public static bool IsOverdue(Draft draft, DateTimeOffset now) =>
+        draft.Deadline <= now && draft.State is DraftState.Draft or DraftState.Returned;
+
+    /// <summary>Whether an edit makes its author the owner, to whom a returned draft goes, in place of the planner.</summary>
+    public static bool IsTakenOver(Draft draft, string json, Actor actor)
+    {
+        if (
+            draft is not { PlannedDay: not null, ArticleId: null, State: DraftState.Draft }
+            || draft.OwnerId == actor.Id
+        )
+            return false;
+        if (draft.AssigneeId is not null)
+            return draft.AssigneeId == actor.Id;
+        return !IsWritten(draft.Article) && IsWritten(json);
+    }
+
+    /// <summary>The owner of a story that has a text. Until then the owner has only planned it.</summary>
+    public static string? FindWriter(Draft draft) => IsWritten(draft.Article) ? draft.OwnerName : null;
+
+    /// <summary>The content of an unwritten story with its assignee as the byline; null if it stays as it is.</summary>
+    /// <param name="draft">The draft with its new assignee.</param>
+    /// <param name="formerName">Name of the assignee before.</param>
+    public static string? SignUnwritten(Draft draft, string? formerName)
+    {
+        if (draft is not { PlannedDay: not null, ArticleId: null } || IsWritten(draft.Article))
+            return null;
+        var article = DraftArticle.Parse(draft.Article);
+        var byline = article["bylines"] is JsonArray and [var only] ? DraftArticle.GetText(only) : null;
+        var isDerived = byline is not null && (byline == formerName || byline == draft.OwnerName);
+        if (article["bylines"] is not null && !isDerived)
+            return null;
+        article["bylines"] = draft.AssigneeName is null ? null : new JsonArray(draft.AssigneeName);
+        var json = DraftArticle.Serialize(article);
+        return json == draft.Article ? null : json;
+    }
+
+    private static bool IsWritten(string json) => DraftArticle.Parse(json).ContainsKey("body");
+}
