@@ -10,6 +10,7 @@ import { createId } from './draft/model';
 import { bindOriginal } from './draft/original';
 import { Panel } from './draft/panel';
 import { cursors, showColleagues } from './draft/presence';
+import { bindPlan } from './draft/plan';
 import { bindPreview } from './draft/preview';
 import { PublishDialog } from './draft/publish';
 import { bindRecordings, createRecordingHost } from './draft/recordings';
@@ -103,6 +104,7 @@ async function openEditor(): Promise<void> {
     openFind();
   };
   bindReview(session, panel, schedule, comments);
+  bindPlan(session, panel);
   bindPreview(session);
   if (!start.draft.isPage) panel.onOpen(() => attempt(suggestSections));
   if (document.querySelector('#original')) bindOriginal(session, panel);
@@ -118,7 +120,8 @@ async function openEditor(): Promise<void> {
   showWords();
   saver.start(leftovers);
   if (start.draft.headline === '') focusTarget(view, 'headline');
-  if (start.draft.state === 'InReview' || start.draft.state === 'Returned') {
+  const isMentioned = start.draft.comments.some(one => !one.isResolved && one.waitsFor?.includes(start.personId));
+  if (start.draft.state === 'InReview' || start.draft.state === 'Returned' || isMentioned) {
     panel.open('review');
     panel.uncoverText();
   }

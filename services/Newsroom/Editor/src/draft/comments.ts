@@ -2,7 +2,8 @@ import { TextSelection, type Transaction } from 'prosemirror-state';
 import { find, h } from '../page/dom';
 import { locale, t } from '../page/text';
 import { schema } from '../text';
-import { type Comment, createId } from './model';
+import { suggestMentions } from './mentions';
+import { type Comment, createId, type Person } from './model';
 import type { Panel } from './panel';
 import { attempt, type Session, setText } from './session';
 
@@ -21,6 +22,7 @@ export class Comments {
   private passage: Passage | undefined;
   private parent: string | undefined;
   private shown = '';
+  private people: Person[] = [];
 
   constructor(
     private readonly session: Session,
@@ -38,7 +40,14 @@ export class Comments {
       const id = (target as Element).closest<HTMLElement>('[data-comment]')?.dataset['comment'];
       if (id && matchMedia('(min-width: 60rem)').matches) this.reveal(id);
     });
+    suggestMentions(this.input, () => this.people);
     session.watch(({ comments }) => this.show(comments));
+  }
+
+  /** Sets the people who can be mentioned. */
+  setPeople(people: Person[]): void {
+    this.people = people;
+    this.show(this.session.draft.comments);
   }
 
   /** Opens the form for a comment on a passage. */
@@ -81,8 +90,9 @@ export class Comments {
   }
 
   private show(comments: Comment[]): void {
-    if (this.shown === JSON.stringify(comments)) return;
-    this.shown = JSON.stringify(comments);
+    const next = JSON.stringify([comments, this.people]);
+    if (this.shown === next) return;
+    this.shown = next;
     const threads = comments.filter(({ parent }) => !parent).reverse();
     const open = threads.filter(({ isResolved }) => !isResolved);
     const focused = this.list.contains(document.activeElement) && document.activeElement?.id;
@@ -107,6 +117,9 @@ export class Comments {
       this.aim(undefined, thread.id, `${thread.author}: ${thread.text.slice(0, 200)}`);
       this.input.focus();
     };
+    const waiting = this.people
+      .filter(({ id }) => [thread, ...replies].some(({ waitsFor }) => waitsFor?.includes(id)))
+      .map(({ name }) => name);
     return h(
       'li',
       { id: `comment-${thread.id}`, className: thread.isResolved ? 'resolved' : '' },
@@ -121,6 +134,9 @@ export class Comments {
         ),
         h('p', { dir: 'auto' }, text),
       ]),
+      waiting.length > 0 && !thread.isResolved
+        ? h('p', { className: 'quiet' }, t('draft.waitsFor', new Intl.ListFormat(locale).format(waiting)))
+        : '',
       h(
         'div',
         { className: 'row' },

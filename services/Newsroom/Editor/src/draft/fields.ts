@@ -83,8 +83,8 @@ function respell(slug: string, language: string): string {
   return slug.normalize().toLowerCase().replaceAll('ä', 'ae').replaceAll('ö', 'oe').replaceAll('ü', 'ue');
 }
 
-// A stored time has an offset. A typed one has none, and is in the publication's zone.
-function toWallTime(time: string, timeZone: string): string {
+/** A stored time has an offset. A typed one has none, and is in the publication's zone. */
+export function toWallTime(time: string, timeZone: string): string {
   if (!/(Z|[+-]\d\d:\d\d)$/.test(time)) return time;
   // Swedish dates are those of ISO 8601.
   return new Date(time).toLocaleString('sv', { timeZone }).replace(' ', 'T').slice(0, -':00'.length);

@@ -9,6 +9,7 @@ export interface Comment {
   quote?: string;
   parent?: string;
   isResolved: boolean;
+  waitsFor?: string[];
 }
 
 /** A draft, see DraftReport.cs. */
@@ -23,9 +24,18 @@ export interface Draft {
   headline: string;
   assigneeId?: string;
   assigneeName?: string;
+  brief?: string;
+  plannedDay?: string;
+  deadline?: string;
   comments: Comment[];
   shareUrl?: string;
   shareExpires?: string;
+}
+
+/** A person who may read the draft. */
+export interface Person {
+  id: string;
+  name: string;
 }
 
 /** A draft with its text. Without a document, the text is read from the article. */

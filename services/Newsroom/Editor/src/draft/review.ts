@@ -2,7 +2,7 @@ import { find } from '../page/dom';
 import { request } from '../page/request';
 import { t } from '../page/text';
 import type { Comments } from './comments';
-import type { Draft } from './model';
+import type { Draft, Person } from './model';
 import type { Panel } from './panel';
 import type { Schedule } from './schedule';
 import { attempt, notify, type Session } from './session';
@@ -37,7 +37,7 @@ export function bindReview(session: Session, panel: Panel, schedule: Schedule, c
       });
 
   const assignee = find<HTMLSelectElement>('#assignee');
-  let people: { id: string; name: string }[] = [];
+  let people: Person[] = [];
   let shown = '';
   const showAssignee = ({ assigneeId = '', assigneeName = '' }: Draft) => {
     const options = new Map([['', t('draft.nobody')], ...people.map(({ id, name }) => [id, name] as const)]);
@@ -53,6 +53,7 @@ export function bindReview(session: Session, panel: Panel, schedule: Schedule, c
     attempt(async () => {
       people = await request('GET', `${session.path}/assignees`);
       showAssignee(session.draft);
+      comments.setPeople(people);
     }),
   );
 
