@@ -1,3 +1,4 @@
+using Broadsheet.Clients.Newsroom;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
@@ -25,6 +26,8 @@ internal sealed partial class SampleLoader(
     PictureImporter importer,
     LivePostSender postSender,
     SampleFront front,
+    NewsroomClient newsroom,
+    IConfiguration configuration,
     IHostApplicationLifetime lifetime,
     DataFolder data,
     IOptions<IngestionOptions> options,
@@ -79,7 +82,8 @@ internal sealed partial class SampleLoader(
     private async Task LoadAsync(string folder, DateTimeOffset began, CancellationToken stopping)
     {
         var requests = new List<ArticleRequest>();
-        var posts = new Dictionary<ArticleRequest, IReadOnlyList<LivePostRequest>>();
+        var extras = new Dictionary<ArticleRequest, SampleExtras?>();
+        var plans = new List<DraftImport>();
         foreach (var path in Directory.EnumerateFiles(folder, "*.json").Order(StringComparer.Ordinal))
         {
             var content = await File.ReadAllBytesAsync(path, stopping);
@@ -87,7 +91,7 @@ internal sealed partial class SampleLoader(
             if (request.Ok)
             {
                 requests.Add(request.Value);
-                posts[request.Value] = JsonInput.Parse<SamplePosts>(content).Value?.Posts ?? [];
+                extras[request.Value] = JsonInput.Parse<SampleExtras>(content).Value;
             }
             else
                 Log.Refused(logger, path, request.Problem.Detail);
@@ -132,13 +136,18 @@ internal sealed partial class SampleLoader(
             await outbox.AcceptAsync([article.Value], stopping);
             count++;
             livePosts.AddRange(
-                posts[request]
-                    .Select(post => (article.Value.Article.Id, post with { Published = post.Published + age }))
+                (extras[request]?.Posts ?? []).Select(post =>
+                    (article.Value.Article.Id, post with { Published = post.Published + age })
+                )
             );
+            if (extras[request]?.Plan is { } plan)
+                plans.Add(plan.ToDraft(article.Value.Article, began, site.Value.FindZone()));
         }
         Log.Loaded(logger, count);
         foreach (var (articleId, post) in livePosts)
             await SendPostAsync(articleId, post, stopping);
+        if (configuration.HasNewsroom() && await newsroom.ImportDraftsAsync(plans, stopping) is { } problem)
+            Log.Refused(logger, folder, problem.Detail);
     }
 
     private static DateTimeOffset GetTime(ArticleRequest request) =>
@@ -169,8 +178,8 @@ internal sealed partial class SampleLoader(
         }
     }
 
-    // The file of a live blog's article also has the posts.
-    private sealed record SamplePosts(IReadOnlyList<LivePostRequest>? Posts);
+    // The file of a live blog's article also has the posts. Any file may have a follow-up.
+    private sealed record SampleExtras(IReadOnlyList<LivePostRequest>? Posts, SamplePlan? Plan);
 
     // The samples have file names instead of media ids.
     private async Task<IReadOnlyList<Picture>> ImportPicturesAsync(

@@ -39,6 +39,9 @@ internal static class DraftImportApi
                 OwnerName = sent.Author,
                 ChangedBy = sent.Author,
                 Changed = sent.Changed,
+                Brief = sent.Brief,
+                PlannedDay = sent.PlannedDay,
+                CopiedArticleId = sent.FollowedArticleId,
             },
             DraftArticle.Serialize(DraftArticle.Parse(sent.Article)),
             Importer

@@ -15,4 +15,13 @@ public sealed record DraftImport(string Id, string Article, string? Author, Date
 
     /// <summary>Whether it was sent before with fewer media. It then replaces only a draft that is unedited.</summary>
     public bool IsReplacement { get; init; }
+
+    /// <summary>The brief of a sample's planned story.</summary>
+    public string? Brief { get; init; }
+
+    /// <summary>The day of a sample's planned story, like <c>2027-05-17</c>.</summary>
+    public string? PlannedDay { get; init; }
+
+    /// <summary>Id of the article that it follows up. Erasing that article removes the draft, unless it was edited.</summary>
+    public string? FollowedArticleId { get; init; }
 }
