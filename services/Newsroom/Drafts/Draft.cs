@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.People;
+using Broadsheet.Newsroom.Planning;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Newsroom.Drafts;
@@ -75,7 +76,7 @@ public sealed record Draft : ExtensibleRecord, IDocument
                 }
             )
             {
-                Anonymise = (draft, _) => DraftRules.SetTurn(draft with { AssigneeId = null, AssigneeName = null }),
+                Anonymise = (draft, _) => PlanRules.RemoveAssignee(draft),
             },
         ],
         RetentionReason = "The names on drafts and their comments are part of the editorial record.",

@@ -114,7 +114,10 @@ internal sealed class CalendarPages(
     {
         var used = await api.Terms(TermKind.Section).ListAsync(MaxSections).OrNullIfUnavailableAsync();
         var configured = site.Value.GetTaxonomy().ListSections().Select(section => section.Value.Names.ToArray());
-        return configured.Concat(used?.Items.Select(term => term.Parents.Append(term.Name).ToArray()) ?? []);
+        var usual = DefaultSection.GetName(site.Value, site.Value.Language);
+        return configured
+            .Append([usual])
+            .Concat(used?.Items.Select(term => term.Parents.Append(term.Name).ToArray()) ?? []);
     }
 
     private IResult Reject(Problem problem) =>

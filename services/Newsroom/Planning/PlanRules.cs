@@ -80,5 +80,18 @@ internal static class PlanRules
         return json == draft.Article ? null : json;
     }
 
+    /// <summary>The draft without an assignee who is being erased, and without the byline that their name gave it.</summary>
+    public static Draft RemoveAssignee(Draft draft)
+    {
+        var free = DraftRules.SetTurn(draft with { AssigneeId = null, AssigneeName = null });
+        return SignUnwritten(free, draft.AssigneeName) is { } json
+            ? free with
+            {
+                Article = json,
+                Document = null,
+            }
+            : free;
+    }
+
     private static bool IsWritten(string json) => DraftArticle.Parse(json).ContainsKey("body");
 }

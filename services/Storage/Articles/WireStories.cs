@@ -31,7 +31,7 @@ internal static class WireStories
     public static DateTimeOffset? FindEmbargo(StoredArticle stored, SiteOptions site, DateTimeOffset now)
     {
         var copy = stored.CopyOf(stored.ShownId);
-        if (!stored.IsFromSource && site.IsOwnName(copy.Source.Name))
+        if (stored is { IsFromSource: false, IsReleased: not true } && site.IsOwnName(copy.Source.Name))
             return null;
         // Earlier releases recorded none, but the copy of a feed or document has it.
         var embargo = stored.SourceEmbargo ?? (stored.IsFromSource ? copy.Embargo : null);
