@@ -41,6 +41,7 @@ public sealed class NewsroomBackupTests
         Assert.Contains("Not yet for readers", (await local.GetJsonAsync(deleted)).ToJsonString());
 
         await administrator.SendJsonAsync(HttpMethod.Put, kept + "/article", new { headline = "Rewritten" });
+        await administrator.SendJsonAsync(HttpMethod.Patch, kept, new { brief = "Ask", plannedDay = "2071-05-17" });
         await administrator.SendJsonAsync(HttpMethod.Patch, deleted, new { state = "Binned" });
         await administrator.SendJsonAsync(HttpMethod.Delete, deleted);
         using var later = await NewsroomClient.CreateAsync(origin.Site, "editor");
@@ -56,6 +57,10 @@ public sealed class NewsroomBackupTests
                 ("password", NewsroomClient.Password)
             );
             Assert.Contains("Rewritten", (await client.GetJsonAsync(kept)).ToJsonString());
+            Assert.Matches(
+                "(?s)Rewritten.*>Ask<",
+                await client.GetPageAsync("/newsroom/calendar?view=list&day=2071-05-17")
+            );
             Assert.Equal(HttpStatusCode.NotFound, (await client.Http.GetAsync(deleted)).StatusCode);
         }
         // Whoever saw the new site's log must not become an administrator of the restored one.

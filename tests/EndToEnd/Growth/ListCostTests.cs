@@ -35,6 +35,7 @@ public sealed class ListCostTests(ITestOutputHelper output)
         "/newsroom?view=published&q=harbour",
         "/newsroom/audit",
         "/newsroom/authors",
+        "/newsroom/calendar?view=month",
         "/newsroom/comments",
         "/newsroom/comments?view=all",
         "/newsroom/comments/bans",

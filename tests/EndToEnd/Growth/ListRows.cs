@@ -88,6 +88,7 @@ internal sealed class ListRows(
     private object CreateDraft(int number) =>
         new
         {
+            plannedDay = site.Now.UtcDateTime.ToString("O")[..10],
             article = new
             {
                 headline = $"Draft {number}",

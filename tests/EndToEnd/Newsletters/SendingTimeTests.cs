@@ -1,6 +1,7 @@
 using System.Globalization;
 using Broadsheet.Tests.EndToEnd.Desk;
 using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Planning;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Xunit;
 
@@ -26,6 +27,28 @@ public sealed class SendingTimeTests(MailSite site) : MailTestBase(site)
         await Site.AdvancePastAsync(time.AddHours(1));
         await Site.AdvanceAsync(TimeSpan.FromSeconds(15));
         Assert.Equal("Budget", Assert.Single(Mails).Subject);
+    }
+
+    [Theory]
+    [InlineData(-2)]
+    [InlineData(2)]
+    public async Task A_mail_moves_with_its_story_in_the_calendar(int days)
+    {
+        await Letter.AddReadersAsync(1);
+        var time = Site.Now.AddDays(3);
+        var report = await Letter.Desk.PostJsonAsync(
+            $"/newsroom/api/drafts/{await Letter.Desk.CreateDraftAsync("Moved")}/publish",
+            new { time, newsletter = Letter.Id }
+        );
+        var moved = time.AddDays(days);
+        var calendar = new TestCalendar(Letter.Desk);
+        await calendar.MoveAsync($"article:{report["articleId"]}", DateOnly.FromDateTime(moved.UtcDateTime));
+        await Site.AdvancePastAsync(moved.AddMinutes(-5));
+        Assert.Empty(Mails);
+
+        await Site.AdvancePastAsync(moved);
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal("Moved", Assert.Single(Mails).Subject);
     }
 
     [Fact]

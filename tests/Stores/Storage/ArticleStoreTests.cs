@@ -480,6 +480,40 @@ public abstract class ArticleStoreTests
         }
     }
 
+    [Fact]
+    public async Task The_stories_of_a_period_leave_out_the_wire_unless_the_desk_keeps_it()
+    {
+        StoredArticle[] articles =
+        [
+            Dated('a', 0),
+            Dated('b', 0) with
+            {
+                IsFromSource = true,
+            },
+            Dated('c', 1) with
+            {
+                IsFromSource = true,
+                IsKeptByDesk = true,
+            },
+            Dated('d', -1),
+            Dated('e', 3),
+        ];
+        foreach (var stored in articles)
+            await Store.SaveAsync(stored, null, none);
+
+        var start = new ListPosition(default, "", IsNewestFirst: false);
+        var first = Assert.Single(await Store.ListDeskStoriesAsync(Noon, Noon.AddDays(2), start, 1, none));
+        var next = start with { StoredAt = first.StoredAt, Id = first.Id };
+        var second = Assert.Single(await Store.ListDeskStoriesAsync(Noon, Noon.AddDays(2), next, 9, none));
+        Assert.Equal("ac", $"{first.Id[0]}{second.Id[0]}");
+
+        static StoredArticle Dated(char letter, int days)
+        {
+            var stored = Article(new string(letter, 16));
+            return stored with { Article = stored.Article with { FirstPublished = Noon.AddDays(days) } };
+        }
+    }
+
     /// <summary>
     /// Articles of each subset and some near misses, with ids from a to k. Every two share their time.
     /// </summary>

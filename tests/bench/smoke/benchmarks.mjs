@@ -54,6 +54,7 @@ export const benchmarks = {
   desk: { commands: [run('desk --small 50 --large 50 --rounds 1')] },
   // The operations need an archive of a hundred days.
   growth: { commands: [run('growth --small 100000 --large 101000 --rounds 1')], needs: ['backing'], minutes: 40 },
+  calendar: { commands: [run('calendar --small 2000 --large 2000 --stories 8 --rounds 1')], needs: ['backing'] },
   comments: { commands: [run('comments --small 1000 --large 2000 --rounds 1')], needs: ['backing'] },
   // The search looks for member 123.
   records: { commands: [run('records --small 130 --large 130 --rounds 1 --baseline "$SITE"')], needs: ['backing'] },
