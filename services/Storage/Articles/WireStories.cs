@@ -13,7 +13,8 @@ internal static class WireStories
         var isReleased = copy.Origin?.IsReleased == true;
         if (isReleased)
             next = next with { IsReleased = true };
-        if (copy.Origin?.IsDesk == true)
+        // An agency's key need not name a source, so the embargo of whatever was reviewed counts.
+        else if (copy.Origin?.IsDesk == true)
             return next;
         var embargo = isReleased ? copy.Origin!.SourceEmbargo : copy.Article.Embargo;
         return next with { SourceEmbargo = embargo > now ? embargo : null };
