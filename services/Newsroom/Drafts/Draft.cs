@@ -150,8 +150,14 @@ public sealed record Draft : ExtensibleRecord, IDocument
     /// <summary>The day on which it should run, like <c>2027-05-17</c>. It schedules and dates nothing.</summary>
     public string? PlannedDay { get; init; }
 
-    /// <summary>Time by which the text is due. Publishing or scheduling the draft removes it.</summary>
+    /// <summary>Time by which the text is due. Null once the text is scheduled or published.</summary>
     public DateTimeOffset? Deadline { get; init; }
+
+    /// <summary>The deadline from before that, which returns if the story is taken off the schedule.</summary>
+    public DateTimeOffset? MetDeadline { get; init; }
+
+    /// <summary>The last assignee who was to write it. They stay through review and publishing.</summary>
+    public StoryPerson? Writer { get; init; }
 
     /// <summary>The deadline, until a job has looked whether it was missed.</summary>
     public DateTimeOffset? DeadlineCheck { get; init; }

@@ -27,7 +27,7 @@ internal static class DraftMails
         };
     }
 
-    /// <summary>A mail about a plan. It has a topic and no kind of its own, which earlier releases could not read.</summary>
+    /// <summary>A mail about a plan. Earlier releases could not read a new kind, so it has a topic.</summary>
     public static StaffMail Create(string topic, Actor person, Draft draft, SiteOptions site)
     {
         var mail = Create(StaffMailKind.ReviewRequest, person, draft, site);

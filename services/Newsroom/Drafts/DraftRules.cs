@@ -78,13 +78,21 @@ internal static class DraftRules
     /// </summary>
     public static Draft Move(Draft draft, DraftState state, Actor actor, DateTimeOffset now)
     {
+        // Somebody else may have entered the text, but a planned story returns to its writer.
+        if (state != DraftState.Binned && draft is { PlannedDay: not null, ArticleId: null, Writer: { } writer })
+            draft = draft with { OwnerId = writer.Id, OwnerName = writer.Name };
         if (state == DraftState.Returned)
             draft = draft with { AssigneeId = draft.OwnerId, AssigneeName = draft.OwnerName };
         else if (state == DraftState.Published || (state == DraftState.InReview && draft.AssigneeId == actor.Id))
             draft = draft with { AssigneeId = null, AssigneeName = null };
         // A later correction must not count as overdue.
         if (state == DraftState.Published)
-            draft = draft with { Deadline = null, DeadlineCheck = null };
+            draft = draft with
+            {
+                Deadline = null,
+                DeadlineCheck = null,
+                MetDeadline = draft.Deadline ?? draft.MetDeadline,
+            };
         return Touch(draft with { State = state }, actor, now);
     }
 

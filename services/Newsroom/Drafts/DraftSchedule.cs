@@ -4,11 +4,19 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Planning;
 
 namespace Broadsheet.Newsroom.Drafts;
 
 /// <summary>Finds and stops what a draft has scheduled: an embargo, or a change of a live article.</summary>
-internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor actor, AuditLog audit, UiText text)
+internal sealed class DraftSchedule(
+    DraftStore store,
+    PageDrafts pages,
+    IngestionClient api,
+    Actor actor,
+    AuditLog audit,
+    UiText text
+)
 {
     /// <summary>The state of a draft's article, and the time at which the draft's text comes out.</summary>
     public async Task<Result<ScheduleState>> FindAsync(Draft draft)
@@ -52,9 +60,10 @@ internal sealed class DraftSchedule(PageDrafts pages, IngestionClient api, Actor
             return await SendAsync(draft, "planCancelled", () =>
                 api.Articles.CancelPlanAsync(draft.ArticleId!, draft.Origin!.PlanId!)
             );
-        return await SendAsync(draft, "unscheduled", () =>
+        var refusal = await SendAsync(draft, "unscheduled", () =>
             api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version)
         );
+        return refusal ?? (await store.ChangeAsync(draft.Id, known => PlanRules.Reopen(known), default)).Problem;
     }
 
     /// <summary>Takes a draft's article or page off the site, and the draft off the schedule.</summary>

@@ -136,8 +136,7 @@ internal sealed class DraftWorkflow(
                 if (assignee?.Reaches(draft.SectionPath) == false)
                     return new Problem(text["draft.error.assignee"]);
                 formerName = draft.AssigneeName;
-                var next = draft with { AssigneeId = assignee?.Id, AssigneeName = assignee?.Name };
-                return DraftRules.Touch(next, actor, time.Now());
+                return DraftRules.Touch(PlanRules.Assign(draft, assignee), actor, time.Now());
             },
             cancellation
         );

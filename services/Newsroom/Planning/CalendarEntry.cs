@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Site.Terms;
 
@@ -25,39 +26,52 @@ public sealed record CalendarEntry(
 
     public string? SectionPath { get; init; }
 
-    /// <summary>Names of the people who are on it. The first is shown.</summary>
-    public IReadOnlyList<string> People { get; init; } = [];
+    /// <summary>The people who are on it. The first is shown.</summary>
+    public IReadOnlyList<StoryPerson> People { get; init; } = [];
+
+    /// <summary>Whether it is a scheduled change that takes its article off the site.</summary>
+    public bool IsTakedown { get; init; }
 
     /// <summary>The draft of a planned story.</summary>
     public Draft? Draft { get; init; }
 
     /// <summary>Whether the planned day of a draft counts, because its article has no time of its own.</summary>
-    /// <param name="article">The draft's article; null if none is stored.</param>
-    internal static bool IsPlanned(ListedArticle? article) =>
-        article is null
-        || (
-            article is { State: ArticleStates.Withdrawn, IsUnreleased: true }
-            && !ListActive(article).Any(plan => Publishes(plan, article))
-        );
+    /// <param name="draft">The draft.</param>
+    /// <param name="article">Its article; null if none is listed under its id.</param>
+    internal static bool IsPlanned(Draft draft, ListedArticle? article)
+    {
+        // A draft that was sent may be on its way to Storage, or have joined another article.
+        if (article is null)
+            return draft.State != DraftState.Published;
+        var isScheduled = ListActive(article).Any(plan => Publishes(plan, article));
+        return article is { State: ArticleStates.Withdrawn, IsUnreleased: true } && !isScheduled;
+    }
 
-    internal static CalendarEntry FromDraft(Draft draft, string sectionPath) =>
-        new(
-            EntryKind.Planned,
-            "draft:" + draft.Id,
-            draft.GetUrl(),
-            draft.Headline,
-            PlanRules.ParseDay(draft.PlannedDay)!.Value,
-            null
-        )
+    /// <summary>A planned story, under today's name of its section.</summary>
+    internal static CalendarEntry FromDraft(Draft draft, Taxonomy taxonomy)
+    {
+        var day = PlanRules.ParseDay(draft.PlannedDay)!.Value;
+        var names = draft.Section?.Split(" / ");
+        return new(EntryKind.Planned, "draft:" + draft.Id, draft.GetUrl(), draft.Headline, day, null)
         {
-            Section = draft.Section,
-            SectionPath = sectionPath,
-            People = [.. new[] { draft.AssigneeName, PlanRules.FindWriter(draft) }.OfType<string>()],
+            Section = names is null ? null : string.Join(" / ", taxonomy.Resolve(TermKind.Section, names)),
+            SectionPath = taxonomy.ResolveSectionPath(draft.SectionPath),
+            People = [.. PlanRules.ListPeople(draft)],
             Draft = draft,
         };
+    }
+
+    internal bool Concerns(Actor person) =>
+        People.Any(one =>
+            one.Id is null ? one.Name.Equals(person.Name, StringComparison.OrdinalIgnoreCase) : one.Id == person.Id
+        );
 
     /// <summary>The publication of an article, and its scheduled changes.</summary>
-    internal static IEnumerable<CalendarEntry> FromArticle(ListedArticle article, TimeZoneInfo zone)
+    internal static IEnumerable<CalendarEntry> FromArticle(
+        ListedArticle article,
+        TimeZoneInfo zone,
+        StoryPerson? writer = null
+    )
     {
         if (article is { State: ArticleStates.Published, FirstPublished: { } date })
             yield return Create(EntryKind.Published, "article:" + article.Id, article.Headline, date);
@@ -66,7 +80,10 @@ public sealed record CalendarEntry(
         foreach (var plan in ListActive(article))
         {
             var kind = Publishes(plan, article) ? EntryKind.Scheduled : EntryKind.Change;
-            yield return Create(kind, $"change:{article.Id}:{plan.Id}", plan.Headline, plan.Time);
+            yield return Create(kind, $"change:{article.Id}:{plan.Id}", plan.Headline, plan.Time) with
+            {
+                IsTakedown = kind == EntryKind.Change && plan.Changes.Contains("status"),
+            };
         }
 
         CalendarEntry Create(EntryKind kind, string key, string title, DateTimeOffset time) =>
@@ -74,7 +91,10 @@ public sealed record CalendarEntry(
             {
                 Section = string.Join(" / ", article.Section),
                 SectionPath = SectionLimit.ToPath(article.Section),
-                People = article.Bylines,
+                People =
+                [
+                    .. article.Bylines.Select(name => new StoryPerson(null, name)).Append(writer).OfType<StoryPerson>(),
+                ],
             };
     }
 

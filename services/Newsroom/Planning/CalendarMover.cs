@@ -33,7 +33,7 @@ internal sealed class CalendarMover(
         return await planner.CheckAsync(draft, plan) ?? (await planner.ChangeAsync(draft, plan, cancellation)).Problem;
     }
 
-    /// <summary>Works out the move of a scheduled story or change, or the reason against it. It changes nothing.</summary>
+    /// <summary>Works out the move of something scheduled, or the reason against it. It changes nothing.</summary>
     public async Task<Result<PendingMove>> PrepareAsync(ArticleOverview current, string key, DateOnly day)
     {
         if (!actor.May(Permissions.Publish))

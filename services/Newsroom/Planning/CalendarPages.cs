@@ -67,6 +67,8 @@ internal sealed class CalendarPages(
         var prepared = current.Ok ? await mover.PrepareAsync(current.Value, key, day) : current.Problem;
         if (prepared.Value is not { } move)
             return Reject(prepared.Problem!);
+        if (move.Time == move.Entry.Time)
+            return Results.Redirect(query.ToUrl());
         if (confirmed != move.Token)
             return PageResults.Render<CalendarPage>(new { Query = query, Move = move });
         var applied = await mover.ApplyAsync(current.Value!, move);

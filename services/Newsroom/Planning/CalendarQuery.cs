@@ -46,7 +46,7 @@ public sealed record CalendarQuery(string View, DateOnly? Day)
         return Path + below + QueryString.Create(values.Where(value => value.Value is not null));
     }
 
-    /// <summary>The first day of the view, and the one after its last. A month is that of the culture's calendar.</summary>
+    /// <summary>The first day of the view, and the one after its last. Months follow the culture's calendar.</summary>
     public (DateOnly Since, DateOnly Before) GetPeriod(DateOnly today, CultureInfo culture)
     {
         var day = Day ?? today;

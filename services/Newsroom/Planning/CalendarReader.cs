@@ -1,11 +1,11 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.Overview;
 using Broadsheet.Site;
 using Broadsheet.Site.Terms;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Newsroom.Planning;
@@ -13,8 +13,8 @@ namespace Broadsheet.Newsroom.Planning;
 /// <summary>Reads the entries that the actor reaches, each from the one place that has its time.</summary>
 internal sealed class CalendarReader(
     DraftLists drafts,
+    DocumentCollection<Draft> stored,
     IngestionClient ingestion,
-    Actor actor,
     IOptions<SiteOptions> site
 )
 {
@@ -40,8 +40,11 @@ internal sealed class CalendarReader(
         );
         var articles = dated.UnionBy(scheduled, article => article.Id).ToDictionary(article => article.Id);
         var planned = await ListPlannedAsync(since, before, articles, cancellation);
+        var writers = await FindWritersAsync(articles.Keys, cancellation);
         var timed = articles
-            .Values.SelectMany(article => CalendarEntry.FromArticle(article, zone))
+            .Values.SelectMany(article =>
+                CalendarEntry.FromArticle(article, zone, writers[article.Id].FirstOrDefault())
+            )
             .Concat(await launches);
         return new([.. planned, .. timed.Where(entry => entry.Day >= since && entry.Day < before)], notice);
     }
@@ -69,12 +72,42 @@ internal sealed class CalendarReader(
             foreach (var article in page?.Articles ?? [])
                 articles[article.Id] = article;
         }
-        return
-        [
-            .. planned
-                .Where(draft => CalendarEntry.IsPlanned(articles.GetValueOrDefault(draft.ArticleId ?? "")))
-                .Select(draft => CalendarEntry.FromDraft(draft, actor.ResolveSection(draft.SectionPath))),
-        ];
+        var entries = new List<CalendarEntry>();
+        foreach (var draft in planned)
+        {
+            var article = articles.GetValueOrDefault(draft.ArticleId ?? "");
+            if (CalendarEntry.IsPlanned(draft, article))
+                entries.Add(
+                    CalendarEntry.FromDraft(await FollowAsync(draft, article, cancellation), site.Value.GetTaxonomy())
+                );
+        }
+        return entries;
+    }
+
+    // No event tells Newsroom that a story was taken off the schedule by the API or on the article's page.
+    private async Task<Draft> FollowAsync(Draft draft, ListedArticle? article, CancellationToken cancellation)
+    {
+        if (article is null || article.Stored < draft.Changed || PlanRules.Reopen(draft) == draft)
+            return draft;
+        var changed = await stored.ChangeAsync(
+            draft.Id,
+            known => known.Changed == draft.Changed ? PlanRules.Reopen(known) : known,
+            cancellation
+        );
+        return changed?.PlannedDay is null ? draft : changed;
+    }
+
+    // A story stays with its writer, whatever its byline says.
+    private async Task<ILookup<string, StoryPerson?>> FindWritersAsync(
+        IEnumerable<string> ids,
+        CancellationToken cancellation
+    )
+    {
+        var sent = await stored.ListAsync(
+            new(Draft.ByArticleId.In(ids), Draft.ByPlannedDay.IsNot(null)) { OrderBy = Draft.ByArticleId },
+            cancellation
+        );
+        return sent.ToLookup(draft => draft.ArticleId!, draft => draft.Writer);
     }
 
     private async Task<List<ListedArticle>> ListArticlesAsync(ArticleListQuery query)

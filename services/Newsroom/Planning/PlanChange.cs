@@ -7,6 +7,9 @@ namespace Broadsheet.Newsroom.Planning;
 /// <summary>The fields of a plan as somebody has sent them. Null leaves a field, and an empty text clears it.</summary>
 internal sealed record PlanChange(string? Brief = null, string? PlannedDay = null, string? Deadline = null)
 {
+    /// <summary>The brief that the sender has seen; null if any may be replaced.</summary>
+    public string? ReplacedBrief { get; init; }
+
     public bool IsEmpty => this is { Brief: null, PlannedDay: null, Deadline: null };
 
     /// <summary>The draft with these fields, or the problem with one of them.</summary>
@@ -15,6 +18,9 @@ internal sealed record PlanChange(string? Brief = null, string? PlannedDay = nul
         var brief = Brief?.ReplaceLineEndings("\n").Trim();
         if (brief?.Length > PlanRules.MaxBrief)
             return new Problem(text["plan.error.brief", PlanRules.MaxBrief]).At("brief");
+        var stored = draft.Brief ?? "";
+        if (brief is not null && ReplacedBrief is not null && stored != ReplacedBrief && stored != brief)
+            return new Problem(text["plan.error.briefChanged"], StatusCodes.Status409Conflict).At("brief");
         if (PlannedDay is { Length: > 0 } && PlanRules.ParseDay(PlannedDay) is null)
             return new Problem(text["plan.error.day"]).At("plannedDay");
         if (PlannedDay is { Length: > 0 } && (draft.IsPage || draft.IsQuickFix))

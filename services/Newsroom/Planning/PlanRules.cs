@@ -47,7 +47,7 @@ internal static class PlanRules
     public static bool IsOverdue(Draft draft, DateTimeOffset now) =>
         draft.Deadline <= now && draft.State is DraftState.Draft or DraftState.Returned;
 
-    /// <summary>Whether an edit makes its author the owner, to whom a returned draft goes, in place of the planner.</summary>
+    /// <summary>Whether an edit makes its author the story's owner, in place of the planner.</summary>
     public static bool IsTakenOver(Draft draft, string json, Actor actor)
     {
         if (
@@ -60,8 +60,42 @@ internal static class PlanRules
         return !IsWritten(draft.Article) && IsWritten(json);
     }
 
-    /// <summary>The owner of a story that has a text. Until then the owner has only planned it.</summary>
-    public static string? FindWriter(Draft draft) => IsWritten(draft.Article) ? draft.OwnerName : null;
+    /// <summary>The draft with another assignee. During a review that is a reviewer, and the writer stays.</summary>
+    public static Draft Assign(Draft draft, Actor? person)
+    {
+        draft = draft with { AssigneeId = person?.Id, AssigneeName = person?.Name };
+        if (draft.State is not (DraftState.Draft or DraftState.Returned))
+            return draft;
+        return draft with { Writer = person is null ? null : new(person.Id, person.Name) };
+    }
+
+    /// <summary>The writer of a story, and then the person whose turn it is.</summary>
+    public static IEnumerable<StoryPerson> ListPeople(Draft draft)
+    {
+        if (draft.Writer is { } writer)
+            yield return writer;
+        // Until a story has a text, its owner has only planned it.
+        else if (draft.OwnerName is { } owner && IsWritten(draft.Article))
+            yield return new(draft.OwnerId, owner);
+        if (draft.AssigneeName is { } assignee)
+            yield return new(draft.AssigneeId, assignee);
+    }
+
+    /// <summary>A planned story that was taken off the schedule: approved, and with its deadline again.</summary>
+    public static Draft Reopen(Draft draft)
+    {
+        if (draft.PlannedDay is null || (draft.State != DraftState.Published && draft.MetDeadline is null))
+            return draft;
+        var state = draft.State == DraftState.Published ? DraftState.Ready : draft.State;
+        return DraftRules.SetTurn(
+            draft with
+            {
+                State = state,
+                Deadline = draft.Deadline ?? draft.MetDeadline,
+                MetDeadline = null,
+            }
+        );
+    }
 
     /// <summary>The content of an unwritten story with its assignee as the byline; null if it stays as it is.</summary>
     /// <param name="draft">The draft with its new assignee.</param>
@@ -80,10 +114,10 @@ internal static class PlanRules
         return json == draft.Article ? null : json;
     }
 
-    /// <summary>The draft without an assignee who is being erased, and without the byline that their name gave it.</summary>
+    /// <summary>The draft without an assignee who is being erased, and without the byline that they gave it.</summary>
     public static Draft RemoveAssignee(Draft draft)
     {
-        var free = DraftRules.SetTurn(draft with { AssigneeId = null, AssigneeName = null });
+        var free = DraftRules.SetTurn(Assign(draft, null));
         return SignUnwritten(free, draft.AssigneeName) is { } json
             ? free with
             {

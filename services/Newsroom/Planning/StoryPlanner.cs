@@ -52,7 +52,7 @@ internal sealed class StoryPlanner(
                 return draft;
             if (assignee?.Reaches(draft.SectionPath) != true)
                 return new Problem(text["draft.error.assignee"]).At("assigneeId");
-            var assigned = draft with { AssigneeId = assignee.Id, AssigneeName = assignee.Name };
+            var assigned = PlanRules.Assign(draft, assignee);
             var signed = article["bylines"] is null ? PlanRules.SignUnwritten(assigned, null) : null;
             return assigned with { Article = signed ?? assigned.Article };
         }
@@ -70,7 +70,7 @@ internal sealed class StoryPlanner(
         var found = await api.Articles.ListAsync(new(1) { Ids = id });
         if (!found.Ok)
             return found.Problem;
-        return CalendarEntry.IsPlanned(found.Value.Articles.FirstOrDefault())
+        return CalendarEntry.IsPlanned(draft, found.Value.Articles.FirstOrDefault())
             ? null
             : new Problem(text["plan.error.dated"], StatusCodes.Status409Conflict).At("plannedDay");
     }

@@ -127,6 +127,70 @@ public sealed class CalendarTests(OneProcessSite site) : IClassFixture<OneProces
     }
 
     [Fact]
+    public async Task The_embargo_of_a_reviewed_key_holds_although_it_names_no_source()
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var key = await ApiCall.SendAsync(site, "POST /api/keys", new { label = marker, policy = "review-all" });
+        var story = new TestStory(site);
+        await story.PostAsync(new { embargo = site.Now.AddDays(4) }, "Authorization: Bearer " + key["key"]);
+        Assert.True((await story.SendAsync("POST /release", new { })).Status < 300);
+        await site.SettleAsync();
+
+        var (_, page) = await new TestCalendar(editor).MoveAsync("article:" + story.Id, Today.AddDays(2));
+
+        Assert.Contains("embargo lasts until", page);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_story_keeps_its_writer_and_gets_its_deadline_back_when_it_leaves_the_schedule(bool inEditor)
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        using var writer = await NewsroomClient.CreateAsync(site, "writer");
+        var calendar = new TestCalendar(editor);
+        var article = new { headline = marker, body = new TestStory(site).Body };
+        var plan = new
+        {
+            article,
+            plannedDay = TestCalendar.Format(Today),
+            deadline = "2071-05-17",
+            assigneeId = writer.Id,
+        };
+        var draft = await TestDraft.CreateAsync(site, plan);
+        await writer.SendJsonAsync(HttpMethod.Patch, $"/newsroom/api/drafts/{draft.Id}", new { state = "InReview" });
+        Assert.Equal(writer.Id, (await draft.SendAsync("PATCH", new { state = "Returned" }))["assigneeId"]);
+        var id = (await draft.PublishAsync(new { time = site.Now.AddDays(10) }))["articleId"];
+        Assert.Single(await calendar.ListAsync(Today.AddDays(7), marker, "&person=" + writer.Id));
+
+        if (inEditor)
+            await editor.PostJsonAsync($"/newsroom/api/drafts/{draft.Id}/unschedule");
+        else
+            await editor.ActAsync(id!, "unschedule");
+
+        Assert.Single(await calendar.ListAsync(Today, marker, "&person=" + writer.Id));
+        var listed = await ApiCall.SendAsync(site, "GET /api/drafts?deadlineSince=2071-05-17&text=" + marker);
+        Assert.Equal((draft.Id, "Ready"), (listed["drafts.0.id"], listed["drafts.0.state"]));
+    }
+
+    [Fact]
+    public async Task A_plan_follows_its_renamed_section()
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        await ApiCall.SendAsync(site, "POST /api/site/sections", new { name = marker });
+        await site.SettleAsync();
+        await new TestCalendar(editor).AddAsync("Derby #" + marker, new(2071, 6, 1));
+
+        var renamed = await ApiCall.SendAsync(site, "PATCH /api/site/sections/" + marker, new { name = "Games" });
+        Assert.True(renamed.Status < 300, renamed.Text);
+        await site.SettleAsync();
+
+        var page = await editor.GetPageAsync(TestCalendar.Url + "?day=2071-06-01&section=games");
+        Assert.Contains(">Derby<", page);
+        Assert.DoesNotContain(marker, page);
+    }
+
+    [Fact]
     public async Task A_scheduled_change_moves_only_for_an_editor_who_has_confirmed_its_present_time()
     {
         using var editor = await NewsroomClient.CreateAsync(site);

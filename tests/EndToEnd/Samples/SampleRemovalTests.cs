@@ -110,6 +110,28 @@ public sealed class SampleRemovalTests
         Assert.Equal("", await site.Operator.GetStringAsync("/api/backup/receipts"));
     }
 
+    [Fact]
+    public async Task The_planned_week_leaves_with_the_samples_except_a_story_that_somebody_has_changed()
+    {
+        await using var site = new OneProcessSite { HasSamples = true };
+        await site.InitializeAsync();
+        await site.WaitForSamplesAsync();
+        await site.SettleAsync();
+        var planned = await ListAsync();
+        Assert.Equal(6, planned.Count);
+        await site.SendAsync(HttpMethod.Patch, "/api/drafts/" + planned[0], new { brief = "Ours" });
+
+        await site.RunAsync("samples", "remove");
+
+        Assert.Equal([planned[0]], await ListAsync());
+
+        async Task<List<string>> ListAsync()
+        {
+            var list = JsonNode.Parse(await site.Operator.GetStringAsync("/api/drafts?plannedSince=2020-01-01"))!;
+            return [.. list["drafts"]!.AsArray().Select(draft => (string)draft!["id"]!)];
+        }
+    }
+
     private static async Task CheckRemovalAsync(TestSite site, string folder, Func<Task> restart)
     {
         await using var control = new OneProcessSite();

@@ -26,7 +26,7 @@ internal static class ArticleReadApi
         new ApiParameter(
             "has",
             "`proposals`, `plans` (stopped ones too), `pin`, or `originalChange` for outdated translations and free "
-                + "ones of restricted originals. `desk` leaves out the wire items that no editor has edited or released."
+                + "ones of restricted originals. `desk` leaves out wire items that no editor has edited or released."
         ),
         new ApiParameter("ids", $"Up to {ArticleFilter.MaxIds} ids of articles, with commas between them."),
         new ApiParameter("translationOf", "The id of an original, for its translations."),

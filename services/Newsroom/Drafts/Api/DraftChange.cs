@@ -26,5 +26,8 @@ internal sealed record DraftChange(DraftState? State, string? AssigneeId, bool? 
     /// </summary>
     public string? Deadline { get; init; }
 
-    internal PlanChange ToPlan() => new(Brief, PlannedDay, Deadline);
+    /// <summary>With <c>brief</c>: the one that you read. The response is 409 if the draft has another.</summary>
+    public string? ReplacesBrief { get; init; }
+
+    internal PlanChange ToPlan() => new(Brief, PlannedDay, Deadline) { ReplacedBrief = ReplacesBrief };
 }

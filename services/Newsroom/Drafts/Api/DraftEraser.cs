@@ -50,7 +50,7 @@ internal sealed class DraftEraser(
         [
             .. await drafts.ListAsync(SelectDrafts(erasure.ArticleIds), cancellation),
             .. await drafts.ListAsync(DraftTranslator.SelectUnpublished(erasure.ArticleIds), cancellation),
-            .. duplicates.Where(draft => draft.Version == 0),
+            .. duplicates.Where(draft => draft.Version == 0 && !IsAdopted(draft)),
         ];
         // Somebody may have begun to write since the item was found unused.
         if (erasure.IsExpiry)
@@ -87,6 +87,10 @@ internal sealed class DraftEraser(
             );
         return used;
     }
+
+    // A sample's planned story has no owner, and none of the sample's words. A change makes it the desk's own.
+    private static bool IsAdopted(Draft draft) =>
+        draft.OwnerId is null && (draft.ChangedBy is not null || draft.Comments.Count > 0);
 
     private static DocumentQuery<Draft> SelectDrafts(IReadOnlyList<string> articleIds) =>
         new(Draft.ByArticleId.In(articleIds));

@@ -48,10 +48,10 @@ public sealed record DraftReport(
     /// <summary>The desk's instructions, which readers never get; absent if there are none.</summary>
     public string? Brief { get; init; }
 
-    /// <summary>The day on which it should run. It no longer counts once the article is scheduled or published.</summary>
+    /// <summary>The day on which it should run. It does not count while the article is scheduled or out.</summary>
     public string? PlannedDay { get; init; }
 
-    /// <summary>Time by which the text is due. Publishing or scheduling the draft removes it.</summary>
+    /// <summary>Time by which the text is due. It is absent while the text is scheduled or out.</summary>
     public DateTimeOffset? Deadline { get; init; }
 
     /// <summary>

@@ -91,7 +91,8 @@ internal static class EditorApi
         var draft = await store.FindAsync(id, CancellationToken.None);
         if ((draft.Problem ?? await change(draft.Value!)) is { } problem)
             return problem.ToResult();
-        return (await opener.RefreshAsync(draft.Value!, CancellationToken.None))
+        var changed = await store.FindAsync(id, CancellationToken.None);
+        return (changed.Ok ? await opener.RefreshAsync(changed.Value, CancellationToken.None) : changed)
             .Then<DraftReport>(refreshed => DraftReport.Describe(refreshed))
             .ToResult();
     }

@@ -22,6 +22,6 @@ public sealed record DraftImport(string Id, string Article, string? Author, Date
     /// <summary>The day of a sample's planned story, like <c>2027-05-17</c>.</summary>
     public string? PlannedDay { get; init; }
 
-    /// <summary>Id of the article that it follows up. Erasing that article removes the draft, unless it was edited.</summary>
+    /// <summary>Id of the sample that it follows up. It is removed with that, unless it was changed.</summary>
     public string? FollowedArticleId { get; init; }
 }
