@@ -96,7 +96,7 @@ internal static class ArticleListing
                 return await ReadAsync(store, subsets, keys, place, count, now, cancellation);
             var first = filter.PublishedSince ?? DateTimeOffset.MinValue;
             var last = filter.PublishedBefore ?? DateTimeOffset.MaxValue;
-            return await store.ListDeskStoriesAsync(first, last, place, count, cancellation);
+            return first < last ? await store.ListDeskStoriesAsync(first, last, place, count, cancellation) : [];
         }
     }
 

@@ -306,22 +306,30 @@ internal sealed class MongoArticleStore : IArticleStore
             .Limit(limit)
             .ToListAsync(cancellation);
 
-    // Without the hint, MongoDB may walk the whole archive in the order of the list.
     public async Task<IReadOnlyList<StoredArticle>> ListDeskStoriesAsync(
         DateTimeOffset since,
         DateTimeOffset before,
         ListPosition after,
         int limit,
         CancellationToken cancellation
-    ) =>
-        await articles
-            .Find(
-                MongoArticleSubsets.CreateDeskFilter(since, before, after),
-                new() { Hint = MongoArticleSubsets.DeskIndex }
-            )
-            .Sort(MongoArticleSubsets.CreateSort(after.IsNewestFirst))
-            .Limit(limit)
-            .ToListAsync(cancellation);
+    )
+    {
+        var filter = MongoArticleSubsets.CreateFilter(ArticleSubset.All, after, default);
+        try
+        {
+            return await ReadAsync(articles.Find(filter, MongoArticleSubsets.SelectDeskStories(since, before)));
+        }
+        catch (MongoCommandException exception) when (exception.CodeName == "BadValue")
+        {
+            // The index is still being built.
+            return await ReadAsync(
+                articles.Find(filter.Add("$and", MongoArticleSubsets.ListDeskConditions(since, before)))
+            );
+        }
+
+        Task<List<StoredArticle>> ReadAsync(IFindFluent<StoredArticle, StoredArticle> found) =>
+            found.Sort(MongoArticleSubsets.CreateSort(after.IsNewestFirst)).Limit(limit).ToListAsync(cancellation);
+    }
 
     public async Task<IReadOnlyList<StoredArticle>> FindVersionsAsync(
         string id,

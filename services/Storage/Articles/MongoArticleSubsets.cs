@@ -10,8 +10,7 @@ namespace Broadsheet.Storage.Articles;
 /// </summary>
 internal static class MongoArticleSubsets
 {
-    public const string DeskIndex = "desk";
-
+    private const string DeskIndex = "desk";
     private const string Date = "article.firstPublished";
     private const string Desk = "{ $or: [{ isFromSource: false }, { isKeptByDesk: true }] }";
     private const string ByTime = "{ storedAt: 1, _id: 1 }";
@@ -53,11 +52,18 @@ internal static class MongoArticleSubsets
             ),
         ];
 
-    /// <summary>The filter for the desk's stories of a period that follow a position.</summary>
-    public static BsonDocument CreateDeskFilter(DateTimeOffset since, DateTimeOffset before, ListPosition after) =>
-        CreateFilter(ArticleSubset.All, after, default)
-            .Add("$and", new BsonArray { BsonDocument.Parse(Desk) })
-            .Add(Date, new BsonDocument { ["$gte"] = since.UtcDateTime, ["$lte"] = before.UtcDateTime });
+    /// <summary>Selects the desk's stories of a period. With a filter, MongoDB reads the whole index.</summary>
+    public static FindOptions SelectDeskStories(DateTimeOffset since, DateTimeOffset before) =>
+        new()
+        {
+            Hint = DeskIndex,
+            Min = new(Date, since.UtcDateTime),
+            Max = new(Date, before.UtcDateTime),
+        };
+
+    /// <summary>The same as <see cref="SelectDeskStories"/>, without an index.</summary>
+    public static BsonArray ListDeskConditions(DateTimeOffset since, DateTimeOffset before) =>
+        [BsonDocument.Parse(Desk), Compare(Date, "$gte", since.UtcDateTime), Compare(Date, "$lt", before.UtcDateTime)];
 
     /// <summary>The filter for the articles of a subset that follow a position.</summary>
     public static BsonDocument CreateFilter(ArticleSubset subset, ListPosition after, DateTimeOffset now)

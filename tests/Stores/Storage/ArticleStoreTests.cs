@@ -506,6 +506,8 @@ public abstract class ArticleStoreTests
         var next = start with { StoredAt = first.StoredAt, Id = first.Id };
         var second = Assert.Single(await Store.ListDeskStoriesAsync(Noon, Noon.AddDays(2), next, 9, none));
         Assert.Equal("ac", $"{first.Id[0]}{second.Id[0]}");
+        var always = await Store.ListDeskStoriesAsync(DateTimeOffset.MinValue, DateTimeOffset.MaxValue, start, 9, none);
+        Assert.Equal(4, always.Count);
 
         static StoredArticle Dated(char letter, int days)
         {

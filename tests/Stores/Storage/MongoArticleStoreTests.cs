@@ -100,29 +100,47 @@ public sealed class MongoArticleStoreTests : ArticleStoreTests, IAsyncLifetime
         await TestWait.UntilAsync(async () =>
             (await (await articles.Indexes.ListAsync()).ToListAsync())
                 .Select(index => index["name"].AsString)
-                .Intersect(["live", "pinned", "storedAt_1__id_1"])
-                .Count() == 3
+                .Intersect(["live", "pinned", "desk", "storedAt_1__id_1"])
+                .Count() == 4
         );
         var newer = Enumerable.Range(0, 300).Select(number => Article($"z{number:D15}", minutes: 10 + number));
         await Task.WhenAll(
             CreateSubsetSamples().Concat(newer).Select(stored => store.SaveAsync(stored, null, default))
         );
+        var start = new ListPosition(DateTimeOffset.MaxValue, "", IsNewestFirst: true);
         foreach (var subset in Enum.GetValues<ArticleSubset>())
+        {
+            var examined = await ExamineAsync(new("filter", MongoArticleSubsets.CreateFilter(subset, start, Noon)));
+            Assert.True(examined is > 0 and <= 10, $"{subset} examines {examined} articles");
+        }
+        var month = MongoArticleSubsets.SelectDeskStories(Noon.AddDays(-60), Noon.AddDays(-30));
+        var bounded = new BsonDocument
+        {
+            ["filter"] = MongoArticleSubsets.CreateFilter(ArticleSubset.All, start, Noon),
+            ["hint"] = month.Hint,
+            ["min"] = month.Min,
+            ["max"] = month.Max,
+        };
+        Assert.InRange(await ExamineAsync(bounded), 0, 1);
+        var indexed = await store.ListDeskStoriesAsync(Noon.AddYears(-9), Noon.AddYears(9), start, 5, default);
+        await articles.Indexes.DropOneAsync("desk");
+        var scanned = await store.ListDeskStoriesAsync(Noon.AddYears(-9), Noon.AddYears(9), start, 5, default);
+        Assert.Equal(5, indexed.Select(one => one.Id).Intersect(scanned.Select(one => one.Id)).Count());
+
+        async Task<int> ExamineAsync(BsonDocument query)
         {
             var find = new BsonDocument
             {
                 ["find"] = "articles",
-                ["filter"] = MongoArticleSubsets.CreateFilter(subset, new(DateTimeOffset.MaxValue, "", true), Noon),
                 ["sort"] = MongoArticleSubsets.CreateSort(isNewestFirst: true),
                 ["limit"] = 5,
-            };
+            }.AddRange(query);
             var stats = (
                 await temporary.Database.RunCommandAsync<BsonDocument>(
                     new BsonDocument { ["explain"] = find, ["verbosity"] = "executionStats" }
                 )
             )["executionStats"];
-            var examined = Math.Max(stats["totalDocsExamined"].ToInt32(), stats["totalKeysExamined"].ToInt32());
-            Assert.True(examined is > 0 and <= 10, $"{subset} examines {examined} articles");
+            return Math.Max(stats["totalDocsExamined"].ToInt32(), stats["totalKeysExamined"].ToInt32());
         }
     }
 
