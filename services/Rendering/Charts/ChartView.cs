@@ -5,6 +5,7 @@ using Broadsheet.Site.Languages;
 using Broadsheet.Text.Charts;
 using Broadsheet.Text.Html;
 using Broadsheet.Web;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace Broadsheet.Rendering.Charts;
 
@@ -15,6 +16,11 @@ namespace Broadsheet.Rendering.Charts;
 internal static class ChartView
 {
     private const string Opening = "<figure class=\"table-chart";
+    private const int MaxCachedCharacters = 2_000_000;
+
+    // A front is rendered again for each new story, and its chart seldom changes. The key has all that is drawn.
+    private static readonly MemoryCache Drawings = new(new MemoryCacheOptions { SizeLimit = MaxCachedCharacters });
+    private static readonly TimeSpan CacheLifetime = TimeSpan.FromMinutes(10);
 
     public static InlineStyle Style { get; } = InlineStyle.Create(EmbeddedAssets.ReadText("chart.css"));
 
@@ -30,6 +36,17 @@ internal static class ChartView
     {
         language = language == "und" ? strings.Language : language;
         var table = renderTable(ChartMarkup.ToTables(stored, (_, _) => ""));
+        return Drawings.GetOrCreate((stored, table.ToString(), language, strings), entry =>
+        {
+            var drawing = Draw(stored, table, language, strings);
+            entry.Size = 2 * stored.Length + drawing.ToString().Length;
+            entry.AbsoluteExpirationRelativeToNow = CacheLifetime;
+            return drawing;
+        });
+    }
+
+    private static SafeHtml Draw(string stored, SafeHtml table, string language, UiStrings strings)
+    {
         var chart = ChartReader.ReadAll(HtmlCleaner.Parse(stored).Value!, language).Single();
         if (chart.Rows.All(row => row.Cells.All(cell => cell.Value is null)))
             return SafeHtml.Join([table, RenderNote(chart.Unit, chart.Source, strings)]);
