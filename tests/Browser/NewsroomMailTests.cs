@@ -38,7 +38,7 @@ public sealed class NewsroomMailTests(NewsroomMailTests.Fixture fixture) : IClas
         await page.GetByLabel("When a draft of mine is returned").UncheckAsync();
         await ClickAsync(page, "Update notifications");
         await Expect(page.GetByText("Your choice of e-mails was saved.")).ToBeVisibleAsync();
-        await Expect(page.Locator("#mail :checked")).ToHaveAttributeAsync("name", "reviews");
+        await Expect(page.Locator("#mail input:not(:checked)")).ToHaveAttributeAsync("name", "returns");
         await tab.CheckAsync("mail-account");
 
         await page.GotoAsync("/newsroom/sign-in");

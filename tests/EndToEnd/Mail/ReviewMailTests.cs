@@ -58,7 +58,8 @@ public sealed class ReviewMailTests(StaffMailSite site)
         await ChangeAsync(writer, draft, new { assigneeId = gone.Id });
         await site.Operator.PostAsync($"/api/people/{gone.Id}/disable", null);
         await ChangeAsync(writer, draft, new { state = "InReview" });
-        Assert.Equal([0, 1], CountMail(gone, editor));
+        Assert.Equal([1, 1], CountMail(gone, editor));
+        Assert.EndsWith("has assigned you a story", site.Relay.ListTo(gone.Email)[0].Subject);
     }
 
     [Theory]
