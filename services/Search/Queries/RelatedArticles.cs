@@ -51,11 +51,11 @@ internal static class RelatedArticles
         if (await index.LoadAsync(own) is not [var article])
             return null;
         var counts = CountTerms(article);
-        var (significantTerms, topicQueries) = await index.ReadTermsAsync(terms =>
-            (GetSignificantTerms(terms, counts), CreateTopicQueries(terms, article))
+        var (wordQueries, topicQueries) = await index.ReadTermsAsync(terms =>
+            (CreateTermQueries(terms, counts), CreateTopicQueries(terms, article))
         );
         var query = new BooleanQuery();
-        if (await CreateWordQueryAsync(index, significantTerms, own) is { } wordQuery)
+        if (await CreateWordQueryAsync(index, wordQueries, own) is { } wordQuery)
             query.Add(wordQuery, Occur.SHOULD);
         foreach (var topicQuery in topicQueries)
             query.Add(topicQuery, Occur.SHOULD);
@@ -117,7 +117,7 @@ internal static class RelatedArticles
 
     private static async Task<BooleanQuery?> CreateWordQueryAsync(
         IIndexView index,
-        List<(string Term, double Weight)> significantTerms,
+        List<TermQuery> significantTerms,
         IReadOnlyList<IndexHit> article
     )
     {
@@ -130,13 +130,25 @@ internal static class RelatedArticles
                 (int)(significantTerms.Count * MinSharedRatio)
             ),
         };
-        foreach (var (term, weight) in significantTerms)
-            words.Add(new TermQuery(new Term(IndexFields.Text, term)) { Boost = (float)weight }, Occur.SHOULD);
+        foreach (var term in significantTerms)
+            words.Add(term, Occur.SHOULD);
         // An article matches its own words best. Its score makes those of others comparable.
         if (await index.ScoreAsync(words, article) is not [> 0 and var ownScore])
             return null;
         words.Boost = WordWeight / (MostCommonWords * ownScore);
         return words;
+    }
+
+    private static List<TermQuery> CreateTermQueries(ITermDictionary terms, Dictionary<string, int> counts)
+    {
+        var queries = new List<TermQuery>();
+        foreach (var (term, weight) in GetSignificantTerms(terms, counts))
+        {
+            var query = terms.PrepareQuery(new(IndexFields.Text, term));
+            query.Boost = (float)weight;
+            queries.Add(query);
+        }
+        return queries;
     }
 
     private static Dictionary<string, int> CountTerms(IndexedArticle article)

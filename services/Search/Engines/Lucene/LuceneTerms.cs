@@ -1,5 +1,6 @@
 using Broadsheet.Search.Indexing;
 using Lucene.Net.Index;
+using Lucene.Net.Search;
 using Lucene.Net.Util;
 
 namespace Broadsheet.Search.Engines.Lucene;
@@ -17,18 +18,30 @@ internal sealed class LuceneTerms(IndexReader reader) : ITermDictionary
     public int ArticleCount => reader.NumDocs;
 
     /// <inheritdoc />
-    public int CountArticles(string field, string term)
+    public int CountArticles(string field, string term) => GetSegments(field).Sum(segment => segment.Count(term));
+
+    /// <summary>Looks the term up now. Otherwise each run would, with a new cursor for each segment.</summary>
+    public TermQuery PrepareQuery(Term term)
     {
-        if (!countsByField.TryGetValue(field, out var segments))
-            countsByField[field] = segments = [
-                .. reader.Leaves.Select(leaf => new SegmentTermCounts(leaf.AtomicReader, field)),
-            ];
-        return segments.Sum(segment => segment.Count(term));
+        var places = new TermContext(reader.Context);
+        foreach (var (number, segment) in GetSegments(term.Field).Index())
+            if (segment.Find(term.Text) is { } found)
+                places.Register(found.GetTermState(), number, found.DocFreq, found.TotalTermFreq);
+        return new(term, places);
     }
 
     /// <inheritdoc />
     public IEnumerable<(string Word, int Count)> ReadLongWords(string start, int count) =>
         ReadTerms(IndexFields.LongWords, start).Take(count);
+
+    private SegmentTermCounts[] GetSegments(string field)
+    {
+        if (!countsByField.TryGetValue(field, out var segments))
+            countsByField[field] = segments = [
+                .. reader.Leaves.Select(leaf => new SegmentTermCounts(leaf.AtomicReader, field)),
+            ];
+        return segments;
+    }
 
     private IEnumerable<(string Word, int Count)> ReadTerms(string field, string start)
     {

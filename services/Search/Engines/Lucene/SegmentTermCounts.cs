@@ -38,9 +38,14 @@ internal sealed class SegmentTermCounts(AtomicReader segment, string field)
         return count;
     }
 
-    private int Seek(string term)
+    /// <summary>The cursor, standing at the term until the next call; null if the segment lacks the term.</summary>
+    public TermsEnum? Find(string term) => Count(term) == 0 ? null : MoveTo(term);
+
+    private int Seek(string term) => MoveTo(term)?.DocFreq ?? 0;
+
+    private TermsEnum? MoveTo(string term)
     {
         cursor ??= segment.GetTerms(field)?.GetEnumerator() ?? TermsEnum.EMPTY;
-        return cursor.SeekExact(new BytesRef(term)) ? cursor.DocFreq : 0;
+        return cursor.SeekExact(new BytesRef(term)) ? cursor : null;
     }
 }
