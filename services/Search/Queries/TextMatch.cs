@@ -24,11 +24,13 @@ internal readonly record struct TextMatch(int Start, int End, string Term)
         if (!onlyStopWords)
             words = [.. words.Where(word => word.Forms.Count > 0)];
         var matches = new List<TextMatch>();
-        var stems = TextAnalyzer.Analyze(
-            language,
-            folded,
-            words.SelectMany(word => word.Forms).SelectMany(form => form)
-        );
+        var forms = words.SelectMany(word => word.Forms).ToList();
+        var soughtStems = forms.SelectMany(form => form).ToList();
+        // A form of several terms is matched by their positions, which need every word.
+        var likely = forms.Exists(form => form.Count > 1)
+            ? folded
+            : LikelyWords.BlankOthers(language, folded, soughtStems);
+        var stems = TextAnalyzer.Analyze(language, likely, soughtStems);
         var missing = words.Where(word => !Add(word.Forms, stems)).ToList();
 
         // A word in ASCII letters has the same stem wherever it occurs as typed. So most texts need no second analysis
