@@ -34,7 +34,7 @@ public sealed class TranscoderService() : SiteModule(ModuleManifest.Find(Service
             );
         builder.AddConversionClient();
         builder.Services.AddSingleton(installation).AddSingleton<FfmpegInspector>().AddSingleton<ClaimRunner>();
-        builder.Services.AddJob<ConversionWorker>();
+        builder.Services.AddSingleton<AbilitiesFile>().AddJob<ConversionWorker>();
         builder.AddOutsideService(
             "ffmpeg",
             "Install ffmpeg 5.1 or later from Debian, or 8 or later from conda-forge, and restart. "

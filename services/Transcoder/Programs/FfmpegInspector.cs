@@ -2,23 +2,37 @@ using Broadsheet.Transcoder.Plans;
 
 namespace Broadsheet.Transcoder.Programs;
 
-/// <summary>Asks ffmpeg for its abilities at the start, and again with each check of outside services.</summary>
-internal sealed class FfmpegInspector(FfmpegInstallation installation, TimeProvider time)
+/// <summary>
+/// Asks ffmpeg for its abilities with each check of outside services. A start relies on the last answer, if that had no
+/// gaps and the programs are still the same.
+/// </summary>
+internal sealed class FfmpegInspector(FfmpegInstallation installation, AbilitiesFile file, TimeProvider time)
 {
     private static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(5);
 
-    private volatile FfmpegAbilities? abilities;
+    private volatile FfmpegAbilities? abilities = file.Read();
+    private bool hasBeenChecked;
 
     /// <summary>The abilities; null while the installation cannot convert at all.</summary>
     public async Task<FfmpegAbilities?> FindAbilitiesAsync(CancellationToken cancellation)
     {
         if (abilities is null)
-            await FindProblemAsync(cancellation);
+            await InspectAsync(cancellation);
         return abilities;
     }
 
     /// <summary>The reason why this installation cannot convert some common files; null if it can.</summary>
     public async Task<string?> FindProblemAsync(CancellationToken cancellation)
+    {
+        var isFirstCheck = !Interlocked.Exchange(ref hasBeenChecked, true);
+        if (isFirstCheck && file.Read() is not null)
+            return null;
+        var problem = await InspectAsync(cancellation);
+        file.Write(problem is null ? abilities : null);
+        return problem;
+    }
+
+    private async Task<string?> InspectAsync(CancellationToken cancellation)
     {
         using var limit = new CancellationTokenSource(TimeLimit, time);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
