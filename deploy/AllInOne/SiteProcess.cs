@@ -149,6 +149,7 @@ public static class SiteProcess
         });
         MapInnerPort(app, renderingPort, pages => pages.UseEndpoints(readers.Map));
         app.UseDefaults().SkipDefaultAuthentication();
+        app.SkipDefaultAuthorization();
         GatewayService.Map(app);
     }
 

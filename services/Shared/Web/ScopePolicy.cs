@@ -59,4 +59,11 @@ public static class ScopePolicy
     /// </summary>
     public static void SkipDefaultAuthentication(this IApplicationBuilder app) =>
         app.Properties["__AuthenticationMiddlewareSet"] = true;
+
+    /// <summary>
+    /// Does the same for the authorization middleware, whose cache builds every endpoint at the start. ASP.NET still
+    /// refuses to run an endpoint whose policy no middleware has checked.
+    /// </summary>
+    public static void SkipDefaultAuthorization(this IApplicationBuilder app) =>
+        app.Properties["__AuthorizationMiddlewareSet"] = true;
 }
