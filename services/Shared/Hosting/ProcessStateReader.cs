@@ -27,6 +27,7 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
             Service = program,
             Process = ProcessReporter.ProcessName,
             Version = ProductVersion.Current,
+            Revision = ProductVersion.Revision,
             ReportedAt = services.GetRequiredService<TimeProvider>().GetUtcNow(),
             Missing = missing,
             Warnings = warnings,

@@ -355,6 +355,7 @@ public sealed class EventFormatTests
                 Service = "search",
                 Process = "search-1/0a1b2c3d",
                 Version = "1.4.0",
+                Revision = "0a1b2c3d",
                 ReportedAt = Noon,
                 Missing = new Dictionary<string, string> { ["index"] = "waiting for Storage" },
                 Backends = new Dictionary<string, string> { ["media"] = "files" },

@@ -15,6 +15,9 @@ public sealed record ProcessStateReported
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 
+    /// <summary>The commit that the program was built from, or empty; null from earlier releases.</summary>
+    public string? Revision { get; init; }
+
     /// <summary>Time of this report.</summary>
     public required DateTimeOffset ReportedAt { get; init; }
 
