@@ -63,7 +63,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
             builder.AddStartCheck(services => services.GetRequiredService<IReadModel>());
         }
         StoredSiteRecords.AddCopy(builder, "rendering", needsRedirects: true);
-        builder.Services.AddSingleton<PageEvictor>();
+        builder.Services.AddSingleton<PageEvictor>().AddSingleton<OtherBuilds>();
         builder.Services.AddJob<SubsectionMenus>(SubsectionMenus.Schedule, (menus, stopping) =>
             menus.RefreshAsync(stopping)
         );
@@ -115,6 +115,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         bus.AddConsumerPerShape<ShowLivePost>(IReadModel.Shape);
         bus.AddConsumerPerProcess<RebuildReadModel>();
         bus.AddConsumerPerProcess<RankReads>();
+        bus.AddConsumerPerProcess<CompareBuilds>();
     }
 
     /// <summary>Maps the service's routes.</summary>

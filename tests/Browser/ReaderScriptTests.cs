@@ -76,6 +76,27 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     [Fact]
+    public async Task Pictures_cannot_cost_a_saved_page_its_stylesheet()
+    {
+        var article = await PostArticleAsync("Styled in the tunnel");
+        var page = await browser.OpenAsync(article.Path, 360);
+        await page.WaitForFunctionAsync("() => !!navigator.serviceWorker.controller");
+        await browser.Site.ExpectAsync("the page to be kept", () =>
+            page.EvaluateAsync<bool>("async path => !!(await caches.match(path))", article.Path)
+        );
+        await browser.Site.ExpectAsync("the stylesheet to be kept", () =>
+            page.EvaluateAsync<bool>("async () => (await (await caches.open('styles-1')).keys()).length > 0")
+        );
+        // As after many pictures, and after the browser has emptied its own cache.
+        await page.EvaluateAsync("() => caches.delete('files-1')");
+        await (await page.Context.NewCDPSessionAsync(page)).SendAsync("Network.clearBrowserCache");
+        await page.Context.SetOfflineAsync(true);
+        await page.ReloadAsync();
+        await Assertions.Expect(page.Locator(".body")).ToHaveCSSAsync("font-size", "19px");
+        await CloseAsync(page);
+    }
+
+    [Fact]
     public async Task The_worker_leaves_private_pages_and_their_pictures_alone()
     {
         var page = await browser.OpenAsync((await PostArticleAsync("Read before work")).Path);

@@ -47,7 +47,7 @@ for (const entry of readdirSync("src").filter((name) => /^[^.]+\.ts$/.test(name)
   emit(target, header + outputFiles[0].text + licenceNotices(Object.keys(metafile.inputs)));
 }
 
-// These get no header, because most of them are inlined in pages.
+// These get no header, because they are inlined in pages or joined into one stylesheet.
 const rendering = "../../Rendering";
 mkdirSync(`${rendering}/Minified`, { recursive: true });
 for (const name of readdirSync(`${rendering}/Assets`).filter((name) => /\.(js|css)$/.test(name))) {

@@ -4,6 +4,8 @@
 'use strict';
 const PAGES = 'pages-1',
   FILES = 'files-1',
+  // Stylesheets, which pictures must not push out while a saved page needs them.
+  STYLES = 'styles-1',
   // The list of mirrors, and the offline pages with their scripts. Pictures cannot push them out.
   FALLBACK = 'fallback-1',
   MIRRORS = '/_mirrors.json',
@@ -26,7 +28,8 @@ self.addEventListener('activate', event =>
   event.waitUntil(
     (async () => {
       for (const name of await caches.keys())
-        if (![PAGES, FILES, FALLBACK, 'push'].includes(name) && !name.startsWith('saved ')) await caches.delete(name);
+        if (![PAGES, FILES, STYLES, FALLBACK, 'push'].includes(name) && !name.startsWith('saved '))
+          await caches.delete(name);
       await self.clients.claim();
     })(),
   ),
@@ -49,7 +52,7 @@ self.addEventListener('message', event =>
         if (place === 0) await keep(url.href, answer);
         else if (isHtml(answer)) return;
         else if (isFile(null, url) || /^image\//.test(answer.headers.get('Content-Type')))
-          await store(FILES, MOST_FILES, url.href, answer);
+          await storeFile(url.href, answer);
       }),
     ),
   ),
@@ -279,6 +282,11 @@ async function keep(address, answer) {
 
 const languageOf = html => /<html[^>]* lang="([\w-]+)"/.exec(html)?.[1];
 
+function storeFile(address, answer) {
+  const isStyle = answer.headers.get('Content-Type')?.startsWith('text/css');
+  return store(isStyle ? STYLES : FILES, MOST_FILES, address, answer);
+}
+
 // The newest entry is last, so the entries that are cut off are the oldest.
 async function store(name, most, address, answer) {
   // Read the whole answer before the old copy is deleted: a connection that breaks meanwhile must not cost the copy.
@@ -302,7 +310,7 @@ async function file(event) {
     const client = await self.clients.get(event.clientId);
     if (client && isPrivate(client.url)) return answer;
     if (answer.status === 200 && !isHtml(answer) && !/no-store/.test(answer.headers.get('Cache-Control')))
-      event.waitUntil(store(FILES, MOST_FILES, request.url, answer.clone()));
+      event.waitUntil(storeFile(request.url, answer.clone()));
     return answer;
   } catch (error) {
     if (kept) return kept;

@@ -27,34 +27,6 @@ internal sealed class PublicationProfile
         .. Taxonomy.UsualSections.Select(name => new SectionOptions { Name = name }),
     ];
 
-    // Classes that no home page has. They are a third of the stylesheet.
-    private static readonly string[] ClassesOfArticles =
-    [
-        .. "about authors body breadcrumb byline comment company corrected credit dateline embed filters".Split(' '),
-        .. "animation pause found heading leading shots light upright square portrait-3-4 landscape-4-3 mirror".Split(
-            ' '
-        ),
-        .. "media named notes number pages pills points quoted rows share split story tall turn updated wide".Split(
-            ' '
-        ),
-    ];
-
-    // Classes that no list has.
-    private static readonly string[] ClassesOfTexts =
-    [
-        .. "about comment company corrected credit dateline embed leading media number points quoted share".Split(' '),
-        .. "animation pause dated few shots split story tall tier turn updated wide".Split(' '),
-        .. "light upright square portrait-3-4 landscape-4-3 mirror".Split(' '),
-    ];
-
-    // Classes that no article has.
-    private static readonly string[] ClassesOfLists =
-    [
-        .. "authors beside columns continued corrected dark day feature filters found front front-page full".Split(' '),
-        .. "gallery heading large latest lead minor mirrored named notice opening opinion plain".Split(' '),
-        .. "dated few placed ranked rows strip sublinks thumbs tier view widget".Split(' '),
-    ];
-
     // By language. Pages ask for them hundreds of times.
     private readonly ConcurrentDictionary<string, UiStrings> strings = new();
 
@@ -117,24 +89,17 @@ internal sealed class PublicationProfile
         var ownIcon = ChoosePicture("icon", site.Icon, site.GetUploads().Icon)?.File;
         Icon = ownIcon ?? EmbeddedAssets.Icon;
         Icons = (ownIcon ?? Logo?.File) is { } picture ? DrawIcons(picture) : IconSet.Default;
-        var signUp =
+        HasSignup =
             site.Newsletters.Count > 0
             || site.Notifications
             || site.HasAccounts()
             || site.HasDonations()
-            || site.Channels.Count > 0
-                ? EmbeddedAssets.ReadText("signup.css")
-                : "";
-        var channel = site.Channels.Count > 0 ? EmbeddedAssets.ReadText("channel.css") : "";
-        var rules = AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface) + signUp + channel;
-        Style = rules is "" ? InlineStyle.Site : InlineStyle.Create(InlineStyle.Site.Text + rules);
-        BaseStyles = new(rules);
+            || site.Channels.Count > 0;
+        var rules = AccentColours.BuildCss(site) + Typefaces.BuildCss(site.Typeface);
+        Style = rules is "" ? null : InlineStyle.Create(rules);
         OwnStyle = string.IsNullOrWhiteSpace(site.Css) ? null : InlineStyle.FromEditor(site.Css);
         var fonts = FontRules.BuildCss(site);
         TypeStyle = InlineStyle.Create(Typefaces.BuildCss(site.Typeface) + fonts);
-        HomeStyle = Style.Without(ClassesOfArticles);
-        ListStyle = Style.Without(ClassesOfTexts);
-        ArticleStyle = Style.Without(ClassesOfLists);
     }
 
     /// <summary>Reads the files beside <c>publication.json</c>, and knows which have become unreadable.</summary>
@@ -200,26 +165,17 @@ internal sealed class PublicationProfile
     /// <summary>Time zone in which times are shown.</summary>
     public TimeZoneInfo Zone { get; }
 
-    /// <summary>The stylesheet with the publication's own colours.</summary>
-    public InlineStyle Style { get; }
+    /// <summary>Whether its pages may have forms to sign up, or account pages.</summary>
+    public bool HasSignup { get; }
 
-    /// <summary>The same for other themes than the built-in one.</summary>
-    public BaseStyles BaseStyles { get; }
+    /// <summary>The rules for the publication's own colours and typeface; null if it has chosen none.</summary>
+    public InlineStyle? Style { get; }
 
     /// <summary>The publication's own CSS. It is an element of its own, so a mistake spoils no other rule.</summary>
     public InlineStyle? OwnStyle { get; }
 
     /// <summary>The chosen typeface and the uploaded fonts, which overrule those of a theme.</summary>
     public InlineStyle TypeStyle { get; }
-
-    /// <summary>The part of the stylesheet that home pages need.</summary>
-    public InlineStyle HomeStyle { get; }
-
-    /// <summary>The part of the stylesheet that pages of sections, topics and authors need.</summary>
-    public InlineStyle ListStyle { get; }
-
-    /// <summary>The part of the stylesheet that articles need.</summary>
-    public InlineStyle ArticleStyle { get; }
 
     /// <summary>The profile of these options; the same object for the same options.</summary>
     public static PublicationProfile For(SiteOptions site) =>

@@ -61,7 +61,6 @@ internal sealed class PageBlocks(StoryReader reader, IReadModel model)
                 FrontStyle.Find(context, bands),
                 .. bands.Select(band => ChartView.FindStyle(band.Content)),
             ],
-            HasTable = bands.Exists(band => band.IsTable),
             Tags = [.. found.Select(FindTag).OfType<string>(), .. PageTags.ForList(articles, context)],
             HasChannel = blocks.Any(block => block.Source == BlockSource.Channel),
             HasSignupBlock = blocks.Any(block => block.Source == BlockSource.Signup),

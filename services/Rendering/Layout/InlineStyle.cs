@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Broadsheet.Contracts;
-using Broadsheet.Rendering.Branding;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
@@ -23,10 +22,6 @@ internal sealed partial class InlineStyle
         Element = SafeHtml.FromTrusted($"<style>{text}</style>\n");
         Hash = HashOf(text);
     }
-
-    /// <summary>The stylesheet of the built-in theme, minified.</summary>
-    public static InlineStyle Site { get; } =
-        Create(EmbeddedAssets.ReadText("site.css") + EmbeddedAssets.ReadText("built-in.css") + PlaceholderColours.Css);
 
     /// <summary>The CSS rules.</summary>
     public string Text { get; }
@@ -59,38 +54,6 @@ internal sealed partial class InlineStyle
                 .Replace('\0', '\uFFFD')
         );
 
-    /// <summary>
-    /// The stylesheet for pages on which no element has one of these classes: without the rules for such elements. The
-    /// order of all others stays.
-    /// </summary>
-    public InlineStyle Without(params IReadOnlyCollection<string> classes)
-    {
-        return Create(EmptyGroups().Replace(Rules().Replace(Text, rule => IsNeeded(rule) ? rule.Value : ""), ""));
-
-        // A selector in brackets, as in :not(.lead), need not be on the page.
-        bool IsNeeded(Match rule) =>
-            Brackets()
-                .Replace(Brackets().Replace(rule.Groups[1].Value, ""), "")
-                .Split(',')
-                .Any(selector => !Classes().Matches(selector).Any(name => classes.Contains(name.Groups[1].Value)));
-    }
-
-    /// <summary>Replaces each selector, or drops it for null. A rule without selectors is dropped too.</summary>
-    public InlineStyle RewriteSelectors(Func<string, string?> rewrite)
-    {
-        return Create(EmptyGroups().Replace(Rules().Replace(Text, RewriteRule), ""));
-
-        string RewriteRule(Match rule)
-        {
-            var list = rule.Groups[1].Value;
-            var kept = string.Join(',', SplitSelectors(list).Select(rewrite).OfType<string>());
-            return kept is "" ? "" : kept + rule.Value[list.Length..];
-        }
-    }
-
-    public static IEnumerable<string> ListClasses(string selector) =>
-        Classes().Matches(selector).Select(name => name.Groups[1].Value);
-
     /// <summary>The same rules with one colour scheme, whichever the reader's device prefers.</summary>
     public InlineStyle ForScheme(ColourScheme scheme) =>
         scheme switch
@@ -113,36 +76,9 @@ internal sealed partial class InlineStyle
                 .Replace("color-scheme:light dark", "color-scheme:" + name, StringComparison.Ordinal)
         );
 
-    private static IEnumerable<string> SplitSelectors(string list)
-    {
-        var start = 0;
-        var depth = 0;
-        foreach (var (place, sign) in list.Index())
-            if (sign is '(' or ')')
-                depth += sign == '(' ? 1 : -1;
-            else if (sign == ',' && depth == 0)
-            {
-                yield return list[start..place];
-                start = place + 1;
-            }
-        yield return list[start..];
-    }
-
     [GeneratedRegex(@"@media ?\(prefers-color-scheme: ?dark\)", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex DarkQuery();
 
     [GeneratedRegex("</(?=style)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
     private static partial Regex EndTag();
-
-    [GeneratedRegex(@"([^{}]+)\{[^{}]*\}", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Rules();
-
-    [GeneratedRegex(@"@[^{}]+\{\}", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex EmptyGroups();
-
-    [GeneratedRegex(@"\([^()]*\)", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Brackets();
-
-    [GeneratedRegex(@"\.([a-z][\w-]*)", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Classes();
 }

@@ -59,6 +59,12 @@ internal sealed record PageContext(SiteOptions Site, IReadOnlyList<Section> Navi
     /// <summary>Whether the page shows an unpublished text, which must not be indexed, shared or saved.</summary>
     public bool IsPreview { get; init; }
 
+    /// <summary>
+    /// Whether the page links the <see cref="Stylesheet"/>. Otherwise it contains it, as the offline page and the pages
+    /// of an outage must.
+    /// </summary>
+    public bool LinksStylesheet { get; init; }
+
     /// <summary>Whether the page is one reader's own, and its URL may have a secret.</summary>
     public bool IsPrivate { get; init; }
 

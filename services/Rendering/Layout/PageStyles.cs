@@ -1,6 +1,5 @@
 using Broadsheet.Rendering.Comments;
 using Broadsheet.Rendering.Sponsors;
-using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
 
@@ -18,50 +17,43 @@ internal static class PageStyles
             + "{padding-inline:0;border-color:transparent;color:var(--quiet);font-weight:400;text-decoration:underline}"
     );
 
-    public static SafeHtml Render(PageContext context, WebPage page)
-    {
-        var url = context.Theme.FindAssetUrl("theme.css");
-        var link = SafeHtml.If(url is not null, () => SafeHtml.Format($"<link rel=\"stylesheet\" href=\"{url}\">\n"));
-        return SafeHtml.Join([
+    public static SafeHtml Render(PageContext context, WebPage page) =>
+        SafeHtml.Join([
+            RenderLink(FindBaseUrl(context)),
             .. ListBase(context, page).Select(style => style.Element),
-            link,
+            RenderLink(FindThemeUrl(context)),
             .. ListOwn(context).Select(style => style.Element),
         ]);
-    }
 
     /// <summary>The inline ones, which the Content-Security-Policy must allow.</summary>
     public static IEnumerable<InlineStyle> List(PageContext context, WebPage page) =>
         ListBase(context, page).Concat(ListOwn(context));
 
+    /// <summary>The URLs of the linked ones.</summary>
+    public static IEnumerable<string> ListUrls(PageContext context) =>
+        new[] { FindBaseUrl(context), FindThemeUrl(context) }.OfType<string>();
+
+    private static string? FindBaseUrl(PageContext context) =>
+        context.LinksStylesheet && !context.IsPreview ? Stylesheet.For(context).File.Path : null;
+
+    private static string? FindThemeUrl(PageContext context) => context.Theme.FindAssetUrl("theme.css");
+
+    private static SafeHtml RenderLink(string? url) =>
+        url is null ? SafeHtml.None : SafeHtml.Format($"<link rel=\"stylesheet\" href=\"{url}\">\n");
+
     private static IEnumerable<InlineStyle> ListBase(PageContext context, WebPage page)
     {
+        if (FindBaseUrl(context) is null)
+            yield return Stylesheet.For(context).Inline;
         InlineStyle?[] styles =
         [
-            SelectPart(context, page).ForScheme(context.ColourScheme),
+            context.Publication.Style?.ForScheme(context.ColourScheme),
             .. page.Styles,
             context.Theme.IsBuiltIn && page.Styles.Contains(CommentLinks.Style) ? QuietLinks : null,
             context.Sponsor is null ? null : SponsorView.Style,
         ];
-        return styles.OfType<InlineStyle>().Distinct().Select(style => context.Theme.IsBuiltIn ? style : style.Layered);
-    }
-
-    private static InlineStyle SelectPart(PageContext context, WebPage page) =>
-        page.Subject switch
-        {
-            _ when !context.Theme.IsBuiltIn => SelectBase(context.Theme.Version, context.Publication.BaseStyles),
-            _ when page.HasTable => context.Publication.Style,
-            PageSubject.ArticlePage => context.Publication.ArticleStyle,
-            PageSubject.HomePage => context.Publication.HomeStyle,
-            PageSubject.CollectionPage => context.Publication.ListStyle,
-            _ => context.Publication.Style,
-        };
-
-    private static InlineStyle SelectBase(ThemeVersion theme, BaseStyles styles)
-    {
-        if (theme.Manifest.Styles == ThemeStyles.Components)
-            return styles.Components;
-        // An uploaded theme may use any class on any page.
-        return ShippedThemes.Ids.Contains(theme.Id) ? styles.Shipped : styles.All;
+        foreach (var style in styles.OfType<InlineStyle>().Distinct())
+            yield return context.Theme.IsBuiltIn ? style : style.Layered;
     }
 
     private static IEnumerable<InlineStyle> ListOwn(PageContext context)

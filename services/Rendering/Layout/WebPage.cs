@@ -70,8 +70,5 @@ internal sealed record WebPage
     /// <summary>Whether a block has the sign-up form, which then does not stand above the footer.</summary>
     public bool HasSignupBlock { get; init; }
 
-    /// <summary>Whether a block has an article's table, which needs the rules for texts.</summary>
-    public bool HasTable { get; init; }
-
     public bool IsHome => Model is HomeModel;
 }

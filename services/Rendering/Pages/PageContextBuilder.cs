@@ -18,6 +18,7 @@ internal sealed class PageContextBuilder(
     ThemeCatalog themes,
     SubsectionMenus menus,
     SiteRecords records,
+    OtherBuilds otherBuilds,
     IOptions<SiteOptions> site,
     IOptions<RenderingOptions> options,
     TimeProvider time
@@ -76,6 +77,7 @@ internal sealed class PageContextBuilder(
             Records = records,
             Theme = Theme,
             IsPreview = IsPreview,
+            LinksStylesheet = !otherBuilds.MayBeRunning,
             AllSections = Publication.OrderSections(outermost, MostInMenu),
             Pages = staticPages.List(),
             KnownSections = outermost,

@@ -62,6 +62,9 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// <summary>Hashes of the style elements in the page, for the gateway's Content-Security-Policy.</summary>
     public IReadOnlyList<string> Styles { get; init; } = [];
 
+    /// <summary>URLs of the linked stylesheets, which the gateway caches with the page.</summary>
+    public IReadOnlyList<string> Stylesheets { get; init; } = [];
+
     /// <summary>Hashes of the script elements in the page, for the gateway's Content-Security-Policy.</summary>
     public IReadOnlyList<string> Scripts { get; init; } = [];
 
@@ -113,10 +116,10 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
     /// </summary>
     public static PageResponse FromThemeErrors(IReadOnlyList<string> errors)
     {
-        var page = Component.Render("theme-errors", new { errors, Style = InlineStyle.Site.Element });
+        var page = Component.Render("theme-errors", new { errors, Style = Stylesheet.Plain.Inline.Element });
         return new(StatusCodes.Status422UnprocessableEntity, "text/html; charset=utf-8", SafeHtml.FormatUtf8($"{page}"))
         {
-            Styles = [InlineStyle.Site.Hash],
+            Styles = [Stylesheet.Plain.Inline.Hash],
             IsUncached = true,
         };
     }
@@ -140,6 +143,7 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
                 .. context.Breaking is { } breaking ? [PageTags.ForHeadline(breaking)] : Array.Empty<string>(),
             ],
             Styles = [.. PageStyles.List(context, page).Select(style => style.Hash)],
+            Stylesheets = [.. PageStyles.ListUrls(context)],
             SponsorId = context.Sponsor?.Id,
         };
 
@@ -158,10 +162,11 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
         if (IsUncached)
             response.Headers.CacheControl = "no-store";
         if (Styles.Count > 0)
-        {
             response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', Styles);
+        if (Styles.Count + Stylesheets.Count > 0)
             response.Headers["Speculation-Rules"] = $"\"{PageScript.PrefetchRules.Path}\"";
-        }
+        foreach (var url in Stylesheets)
+            response.Headers.Append(HeaderNames.Link, $"<{url}{PageHeaderNames.StylesheetLinkEnd}");
         if (Scripts.Count > 0)
             response.Headers[PageHeaderNames.InlineScripts] = string.Join(' ', Scripts);
         if (Frames.Count > 0)

@@ -177,6 +177,8 @@ internal static partial class PageRoutes
         if (!path.StartsWith("/assets/", StringComparison.Ordinal))
             return null;
         var assets = EmbeddedAssets.All.Concat(publication.Files).ToList();
+        if (Stylesheet.FindFile(path) is { } stylesheet)
+            assets.Add(stylesheet);
         if (assets.Find(asset => asset.Path == path) is { } exact)
             return ServeForEver(exact);
         // Cached and open pages outlive an upgrade. Nobody stores this response: the hash is not its own.

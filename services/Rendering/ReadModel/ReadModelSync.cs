@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Followers;
+using Broadsheet.Rendering.Pages;
 
 namespace Broadsheet.Rendering.ReadModel;
 
@@ -9,7 +10,9 @@ internal sealed class ReadModelSync : ExportSync
     private readonly ReadModelUpdater updater;
     private readonly LivePostUpdater postUpdater;
     private readonly IReadModel model;
+    private readonly OtherBuilds otherBuilds;
     private readonly bool hasBroker;
+    private bool hasReadCheckpoint;
 
     // Number of times that the model was emptied: in total, before this read began, and before the last complete read
     // began. A read during which the model was emptied is not complete, even if its checkpoint was saved.
@@ -21,6 +24,7 @@ internal sealed class ReadModelSync : ExportSync
         ReadModelUpdater updater,
         LivePostUpdater postUpdater,
         IReadModel model,
+        OtherBuilds otherBuilds,
         IConfiguration configuration,
         FollowerContext context,
         ILogger<ReadModelSync> logger
@@ -28,6 +32,7 @@ internal sealed class ReadModelSync : ExportSync
         : base("read-model-catch-up", context, logger)
     {
         (this.updater, this.postUpdater, this.model) = (updater, postUpdater, model);
+        this.otherBuilds = otherBuilds;
         hasBroker = configuration.GetConnectionString("RabbitMQ") is { Length: > 0 };
         model.Emptied += () =>
         {
@@ -46,6 +51,10 @@ internal sealed class ReadModelSync : ExportSync
         var checkpoint =
             emptiedCountAtStart == emptiedCountAtLastSync ? await model.GetCheckpointAsync(cancellation) : null;
         updater.IsComplete = checkpoint is not null;
+        // Another process has filled the model, and may still be running.
+        if (hasBroker && !hasReadCheckpoint && checkpoint is not null)
+            otherBuilds.Suspect();
+        hasReadCheckpoint = true;
         return checkpoint;
     }
 

@@ -133,6 +133,7 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
                 var started = Stopwatch.GetTimestamp();
                 var old = site.GetRunning(program).First();
                 await site.StartInstanceAsync(program);
+                await AssertPagesAreStyledAsync(site);
                 await Task.WhenAll(old.StopAsync(), desk.WriteAsync(), audience.SendIssueAsync());
                 await desk.CheckAsync();
                 await audience.CheckAsync();
@@ -140,6 +141,21 @@ public sealed partial class RollingUpgradeTests(ITestOutputHelper output) : WebS
             }
         }
     }
+
+    // Requests go to old and new processes in turn, and the query makes each page a new one.
+    private static async Task AssertPagesAreStyledAsync(SiteWithOwnServers site)
+    {
+        for (var attempt = 0; attempt < 4; attempt++)
+        {
+            var html = await site.GetTextAsync($"/search?q={Guid.NewGuid():N}");
+            var url = StylesheetPath().Match(html).Groups[1].Value;
+            for (var reader = 0; reader < 4; reader++)
+                Assert.Contains(".masthead", url is "" ? html : await site.GetTextAsync(url));
+        }
+    }
+
+    [GeneratedRegex("<link rel=\"stylesheet\" href=\"([^\"]*)\"")]
+    private static partial Regex StylesheetPath();
 
     /// <inheritdoc />
     protected override async Task RespondAsync(HttpContext context)

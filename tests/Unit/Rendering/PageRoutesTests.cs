@@ -217,15 +217,6 @@ public sealed class PageRoutesTests : RenderingServiceTestBase
             Assert.True(answer.Headers.CacheControl!.MaxAge > TimeSpan.FromDays(300));
             Assert.Contains("immutable", answer.Headers.CacheControl.ToString());
         }
-        using var home = await Reader.GetAsync("/");
-        var style = Regex
-            .Match(await home.Content.ReadAsStringAsync(), "<style>(.*?)</style>", RegexOptions.Singleline)
-            .Groups[1]
-            .Value;
-        Assert.Equal(
-            "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(style))),
-            Assert.Single(home.Headers.GetValues("Inline-Styles"))
-        );
     }
 
     [Fact]

@@ -132,8 +132,7 @@ public sealed class PublicationProfileTests : IDisposable
         Assert.Equal("own-0", publication.ColourClassOf("fa/خبر/جهان"));
         Assert.Equal("own-0", publication.ColourClassOf("news/politics"));
         Assert.Equal(publication.ColourClassOf("zoo"), publication.ColourClassOf("zoo/owls"));
-        Assert.Contains(".own-0{--hue:", publication.Style.Text);
-        Assert.NotEqual(InlineStyle.Site.Hash, publication.Style.Hash);
+        Assert.Contains(".own-0{--hue:", publication.Style?.Text);
     }
 
     [Fact]
@@ -256,8 +255,8 @@ public sealed class PublicationProfileTests : IDisposable
     [Fact]
     public void The_stylesheet_is_minified_and_cannot_end_its_element()
     {
-        Assert.DoesNotContain('\n', InlineStyle.Site.Text);
-        Assert.Contains(".card :is(h2,h3)", InlineStyle.Site.Text);
+        Assert.DoesNotContain('\n', Stylesheet.Plain.Inline.Text);
+        Assert.Contains(".card :is(h2,h3)", Stylesheet.Plain.Inline.Text);
         Assert.Throws<ArgumentException>(() => InlineStyle.Create("</style>"));
     }
 }

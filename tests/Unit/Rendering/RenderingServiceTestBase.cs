@@ -80,6 +80,7 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
                 .ToList()
         )
             builder.Services.Remove(background);
+        Replace(builder.Services);
         app = builder.Build();
         app.MapModules();
         await app.StartAsync();
@@ -98,6 +99,8 @@ public abstract class RenderingServiceTestBase : IAsyncLifetime
         Directory.Delete(Folder, recursive: true);
         GC.SuppressFinalize(this);
     }
+
+    private protected virtual void Replace(IServiceCollection services) { }
 
     private protected IReadModel Model => app.Services.GetRequiredService<IReadModel>();
 

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
+using Broadsheet.Rendering.Pages;
 using Broadsheet.Rendering.ReadModel;
 using MassTransit;
 using MassTransit.Testing;
@@ -36,6 +37,7 @@ public sealed class ShowArticleTests : IAsyncLifetime
                 services.GetRequiredService<ReadModelUpdater>(),
                 null!,
                 model,
+                new OtherBuilds(TimeProvider.System),
                 new ConfigurationBuilder().Build(),
                 new(null!, new(NullLogger<BusConnectionMonitor>.Instance), TimeProvider.System),
                 NullLogger<ReadModelSync>.Instance

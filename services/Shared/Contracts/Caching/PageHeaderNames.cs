@@ -12,6 +12,9 @@ public static class PageHeaderNames
     /// <summary>Hashes of the page's style elements, for the Content-Security-Policy.</summary>
     public const string InlineStyles = "Inline-Styles";
 
+    /// <summary>The end of a <c>Link</c> header that names a stylesheet of the page.</summary>
+    public const string StylesheetLinkEnd = ">; rel=preload; as=style";
+
     /// <summary>Hashes of the page's script elements, for the Content-Security-Policy.</summary>
     public const string InlineScripts = "Inline-Scripts";
 
