@@ -248,6 +248,9 @@ internal class PageCache(
             isRenderingDown = isFailed;
             if (page is null or { Status: >= 500 or StatusCodes.Status429TooManyRequests })
                 return new(page, sequence, IsCached: false, IsFailed: true, client);
+            // Another release lacks this one's stylesheet, which cached pages still name.
+            if (!page.IsCacheable && cachedPage is { IsStylesheet: true, Tags: [] })
+                page = cachedPage;
             var validity = invalidations.RecordRendering(page.Tags, page.MainArticle, ref sequence);
             if (!page.IsCacheable)
             {
@@ -257,6 +260,7 @@ internal class PageCache(
             if (validity == PageValidity.Valid)
             {
                 store.Set(new CacheEntry(target, page, sequence, requestedAt));
+                KeepStylesheets(page);
                 return new(page, sequence, IsCached: true);
             }
             if (validity == PageValidity.Outdated && attempt >= MaxAttempts)
@@ -264,6 +268,15 @@ internal class PageCache(
             if (attempt == MaxAttemptsAfterTakedown)
                 return new(null, sequence, IsCached: false, IsFailed: true);
         }
+    }
+
+    // The page's first readers may have them already, and later ones may come while Rendering is down. Looking an entry
+    // up also protects it from eviction.
+    private void KeepStylesheets(RenderedPage page)
+    {
+        foreach (var path in page.Stylesheets)
+            if (store.Find(path) is null)
+                _ = RenderOnceAsync(path);
     }
 
     /// <summary>

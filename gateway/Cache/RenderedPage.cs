@@ -81,6 +81,8 @@ internal sealed class RenderedPage
                     : Enumerable.Empty<KeyValuePair<string, StringValues>>()
             ),
         ];
+        Stylesheets = response.Headers.TryGetValues("Link", out var links) ? ListStylesheets(links) : [];
+        IsStylesheet = response.Content.Headers.ContentType?.MediaType == "text/css";
         SecurityPolicy = SecurityHeaders.BuildPolicy(
             JoinHeader(PageHeaderNames.InlineStyles),
             JoinHeader(PageHeaderNames.InlineFrames),
@@ -158,6 +160,11 @@ internal sealed class RenderedPage
 
     /// <summary>Headers to send, without those that depend on the client.</summary>
     public IReadOnlyList<KeyValuePair<string, StringValues>> Headers { get; }
+
+    /// <summary>The paths of the stylesheets that the page links.</summary>
+    public string[] Stylesheets { get; }
+
+    public bool IsStylesheet { get; }
 
     /// <summary>Content security policy, which allows the page's inline styles.</summary>
     public string SecurityPolicy { get; }
@@ -255,6 +262,13 @@ internal sealed class RenderedPage
             DropPrebuiltResponses(ContentCoding.Brotli);
         }
     }
+
+    private static string[] ListStylesheets(IEnumerable<string> links) =>
+        [
+            .. links
+                .Where(link => link.EndsWith(PageHeaderNames.StylesheetLinkEnd, StringComparison.Ordinal))
+                .Select(link => link[1..^PageHeaderNames.StylesheetLinkEnd.Length]),
+        ];
 
     private void DropPrebuiltResponses(ContentCoding coding)
     {
