@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { connect } from 'node:net';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { Agent, request } from 'node:http';
 import { cpu, folder, freePort, pause, root, start, until } from './servers.mjs';
 
@@ -15,6 +15,12 @@ const program = name =>
     'bin/Release/net10.0',
     `Broadsheet.${name === 'deploy/AllInOne' ? 'AllInOne' : name === 'gateway' ? 'Gateway' : name.slice(9)}.dll`,
   );
+
+// The program of this build, or its namesake in a folder of published programs.
+export const commandOf = (name, programs) => [
+  'dotnet',
+  programs ? resolve(programs, basename(program(name))) : program(name),
+];
 
 // Publishes a program as docs/deployment/install.md says, compiled ahead and with .NET included. Returns its path.
 export function published(name, place) {
@@ -43,7 +49,7 @@ export function published(name, place) {
 export async function launch(
   name,
   settings,
-  { own = folder(name.replace('/', '-')), port, core, args = [], env = {}, command = ['dotnet', program(name)] } = {},
+  { own = folder(name.replace('/', '-')), port, core, args = [], env = {}, command = commandOf(name) } = {},
 ) {
   port ??= await freePort();
   const all = {
@@ -115,17 +121,18 @@ export async function backing(...kinds) {
 }
 
 // The site in one process. With broker: true, its events go through RabbitMQ instead of memory.
-export async function oneProcess({ broker = false } = {}) {
+export async function oneProcess({ broker = false, programs } = {}) {
   const rabbitmq = broker ? (await backing('rabbitmq')).rabbitmq : null;
   const server = await launch('deploy/AllInOne', rabbitmq ? { 'ConnectionStrings:RabbitMQ': rabbitmq.address } : {}, {
     args: ['--no-samples'],
+    command: commandOf('deploy/AllInOne', programs),
   });
   await ready(server);
   return { ...server, gateways: [server], rabbitmq, processes: { 'one process': server.process } };
 }
 
 // Four services and gateways, with MongoDB (engine: true) or with SQLite files.
-export async function distributed({ gateways = 1, engine = true } = {}) {
+export async function distributed({ gateways = 1, engine = true, programs } = {}) {
   const { rabbitmq, mongodb } = await backing('rabbitmq', ...(engine ? ['mongodb'] : []));
   const names = ['ingestion', 'storage', 'search', 'rendering'],
     ports = await Promise.all(names.map(freePort)),
@@ -137,11 +144,12 @@ export async function distributed({ gateways = 1, engine = true } = {}) {
     'Services:Token': 'service-token-of-the-benches-0123456789',
     ...Object.fromEntries(names.map((name, at) => [`Services:${name}`, `http://127.0.0.1:${ports[at]}`])),
   };
+  const begin = (name, port) => launch(name, settings, { port, command: commandOf(name, programs) });
   const services = await Promise.all(
-    names.map((name, at) => launch('services/' + name[0].toUpperCase() + name.slice(1), settings, { port: ports[at] })),
+    names.map((name, at) => begin('services/' + name[0].toUpperCase() + name.slice(1), ports[at])),
   );
-  const edges = [await launch('gateway', settings, { port: publicPort })];
-  while (edges.length < gateways) edges.push(await launch('gateway', settings));
+  const edges = [await begin('gateway', publicPort)];
+  while (edges.length < gateways) edges.push(await begin('gateway'));
   for (const server of [...services, ...edges]) {
     await ready(server);
     server.host = `127.0.0.1:${publicPort}`;

@@ -7,13 +7,10 @@
 // the middle paragraph. CPU time is that of the page's main thread, from the first key until the server has the last
 // one. Key to paint is from keydown to the first task after the next frame; it is wall time and needs an idle machine.
 // Ends with 1 if the script has over 150 KB, or a key in 10,000 words costs over twice as much as in the bare element.
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { KEY, oneProcess, percentile } from '../edge/platform.mjs';
 import { median, options, pause, table, uptime } from '../edge/servers.mjs';
+import { loadPlaywright } from '../site/playwright.mjs';
 
 /* global document, getComputedStyle, getSelection, requestAnimationFrame, window */
 
@@ -23,13 +20,6 @@ const goals = { kilobytes: 150, ratio: 2, words: 10_000 };
 const wordsInParagraph = 50;
 const keyIntervalMs = 100;
 const sentence = 'the night ferry to the outer islands runs again after a winter of storms and repairs ';
-
-function loadPlaywright() {
-  const tools = join(process.env.BROADSHEET_TEST_CACHE ?? '/var/tmp/broadsheet-tests', 'editor-tools');
-  if (!existsSync(join(tools, 'node_modules/playwright-core')))
-    execFileSync('npm', ['install', '--silent', '--no-audit', '--no-fund', '--prefix', tools, 'playwright-core@1']);
-  return createRequire(join(tools, 'index.js'))('playwright-core');
-}
 
 function createBody(count) {
   const known = sentence.trim().split(' ');

@@ -77,7 +77,7 @@ if (parts.includes('weight')) {
   }
   table(
     'Weight in bytes, compressed (home: at most 20,480, an article: 16,384)',
-    ['page', 'page with style', 'script', 'together', 'scripts', 'stylesheets'],
+    ['page', 'HTML', 'scripts and styles', 'together', 'scripts', 'stylesheets'],
     rows,
   );
 }

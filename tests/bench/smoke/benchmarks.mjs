@@ -19,7 +19,11 @@ export const benchmarks = {
   flood: { commands: [run('flood --readers 10 --addresses 100 --seconds 1')] },
   slow: { commands: [run('slow --clients 10 --seconds 1')] },
   held: { commands: [run('held --connections 2 --megabytes 1 --hold 0.2')] },
-  pages: { commands: [run('pages --articles 5 --rounds 1 --homes 2 --readers 3')], needs: ['backing'] },
+  pages: { commands: [run('pages --articles 30 --rounds 1 --pages 5')], needs: ['backing'] },
+  visit: {
+    commands: [run('visit --release "$BROADSHEET_TEST_RELEASE" --rounds 1 --chromium "$BROADSHEET_TEST_CHROMIUM"')],
+    needs: ['release', 'chromium'],
+  },
   // Fewer articles do not fill the blocks.
   blocks: { commands: [run('blocks --articles 300 --rounds 1 --pages 2')], needs: ['backing'] },
   themes: {
