@@ -263,9 +263,11 @@ internal sealed class RenderedPage
         }
     }
 
+    // A proxy may join several headers with commas (RFC 9110 section 5.3).
     private static string[] ListStylesheets(IEnumerable<string> links) =>
         [
             .. links
+                .SelectMany(line => line.Split(',', StringSplitOptions.TrimEntries))
                 .Where(link => link.EndsWith(PageHeaderNames.StylesheetLinkEnd, StringComparison.Ordinal))
                 .Select(link => link[1..^PageHeaderNames.StylesheetLinkEnd.Length]),
         ];

@@ -22,6 +22,18 @@ public sealed class StylesheetCacheTests : PageCacheTestBase
     }
 
     [Fact]
+    public async Task Links_that_a_proxy_has_joined_name_each_stylesheet()
+    {
+        const string ThemeUrl = "/assets/themes/journal.0123/theme.css";
+        var page = FakeRendering.CreatePage("page", tags: "home");
+        page.Headers.Add("Link", $"<{Url}>; rel=preload; as=style, <{ThemeUrl}>; rel=preload; as=style");
+        Rendering.Respond = path => path == "/" ? page : CreateStylesheet();
+        await ReadPageAsync("/");
+        await TestWait.UntilAsync(() => Task.FromResult(Cache.Count == 3));
+        Assert.Equal(["/", Url, ThemeUrl], Rendering.Requests.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
     public async Task Pages_do_not_push_their_stylesheet_out_of_a_full_cache()
     {
         var cache = CreateCache(new GatewayOptions { CacheMegabytes = 1 });
