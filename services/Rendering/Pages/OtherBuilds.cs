@@ -6,7 +6,8 @@ namespace Broadsheet.Rendering.Pages;
 
 /// <summary>
 /// Knows whether Rendering processes of another build run beside this one, as in a rolling upgrade. They may be asked
-/// for a stylesheet that they do not have, so pages contain theirs meanwhile.
+/// for a stylesheet that they do not have, so pages contain theirs meanwhile. The same holds beside a gateway that is
+/// too old to cache a stylesheet with its page.
 /// </summary>
 internal sealed class OtherBuilds(TimeProvider time)
 {
@@ -35,7 +36,8 @@ internal sealed class OtherBuilds(TimeProvider time)
     /// <summary>Takes a process's report. Returns true if it is the first sign of another build.</summary>
     public bool Record(ProcessStateReported report)
     {
-        if (report.Service != "rendering" || report.IsStopping)
+        var isEarlierGateway = report is { Service: "gateway", Revision: null };
+        if (report.IsStopping || (report.Service != "rendering" && !isEarlierGateway))
             return false;
         lock (gate)
         {

@@ -94,6 +94,14 @@ public sealed class StylesheetTests : RenderingServiceTestBase
         Assert.False(builds.MayBeRunning);
     }
 
+    [Fact]
+    public void Only_a_gateway_that_does_not_cache_stylesheets_counts_as_another_build()
+    {
+        var builds = new OtherBuilds(new FakeTimeProvider());
+        Assert.False(builds.Record(Own with { Service = "gateway", Revision = "another" }));
+        Assert.True(builds.Record(Earlier with { Service = "gateway" }));
+    }
+
     private async Task AssertInlineAsync(string path)
     {
         using var page = await Reader.GetAsync(path);
