@@ -97,6 +97,35 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     [Fact]
+    public async Task A_saved_page_whose_new_stylesheet_never_arrived_uses_the_last_one()
+    {
+        var article = await PostArticleAsync("Redesigned in the tunnel");
+        var page = await browser.OpenAsync(article.Path, 360);
+        await browser.Site.ExpectAsync("the page and its stylesheet to be kept", () =>
+            page.EvaluateAsync<bool>(
+                "async path => !!(await caches.match(path)) && (await (await caches.open('styles-1')).keys()).length > 0",
+                article.Path
+            )
+        );
+        await page.Context.SetOfflineAsync(true);
+        await page.EvaluateAsync(
+            """
+            async path => {
+              const pages = await caches.open('pages-1');
+              const kept = await pages.match(path);
+              const html = (await kept.text()).replace('/assets/site-0', '/assets/site-1');
+              await pages.put(path, new Response(html, kept));
+            }
+            """,
+            article.Path
+        );
+        await page.ReloadAsync();
+        await Assertions.Expect(page.Locator("link[href^='/assets/site-1']")).ToHaveCountAsync(1);
+        await Assertions.Expect(page.Locator(".body")).ToHaveCSSAsync("font-size", "19px");
+        await CloseAsync(page);
+    }
+
+    [Fact]
     public async Task The_worker_leaves_private_pages_and_their_pictures_alone()
     {
         var page = await browser.OpenAsync((await PostArticleAsync("Read before work")).Path);

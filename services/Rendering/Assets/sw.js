@@ -313,9 +313,20 @@ async function file(event) {
       event.waitUntil(storeFile(request.url, answer.clone()));
     return answer;
   } catch (error) {
-    if (kept) return kept;
+    const substitute = kept ?? (await findOtherStylesheet(request.url));
+    if (substitute) return substitute;
     throw error;
   }
+}
+
+// A page may be saved just before the connection drops, without its new stylesheet. Its text may be a correction, so
+// it replaces the old copy all the same, and borrows the last stylesheet that did arrive.
+async function findOtherStylesheet(address) {
+  const isShared = url => new URL(url).pathname.startsWith('/assets/site-');
+  if (!isShared(address)) return;
+  const requests = await (await caches.open(STYLES)).keys();
+  const last = requests.filter(request => isShared(request.url)).pop();
+  return last && find(last, STYLES);
 }
 
 async function tell(id, saved) {
