@@ -241,6 +241,7 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         var context = new PageContext(new SiteOptions(), [.. sections.Select(section => section.Section)])
         {
             Now = articles[0].FirstPublished.AddMinutes(5),
+            LinksStylesheet = true,
         };
         var page = await browser.OpenAsync("/", 1440, javaScript: false);
         await ShowAsync(
@@ -281,6 +282,7 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         var context = new PageContext(new SiteOptions(), [.. sections.Select(section => section.Section)])
         {
             Now = articles[0].FirstPublished.AddMinutes(5),
+            LinksStylesheet = true,
         };
         var page = await browser.OpenAsync("/", width, javaScript: false);
         await ShowAsync(
@@ -302,13 +304,13 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         await page.UnrouteAllAsync();
         await page.RouteAsync("**/media/**", route => route.AbortAsync());
         await page.RouteAsync("**/live?**", route => route.AbortAsync());
-        await page.SetContentAsync(html, new PageSetContentOptions { WaitUntil = WaitUntilState.DOMContentLoaded });
+        await page.SetContentAsync(html);
     }
 
     // A list, and articles with a landscape and a portrait picture in both places.
     private static IEnumerable<string> RenderOtherPages()
     {
-        var context = new PageContext(new SiteOptions(), []);
+        var context = new PageContext(new SiteOptions(), []) { LinksStylesheet = true };
         var articles = Enumerable.Range(1, 12).Select(number => FrontPageSamples.Create(number, 1, true)).ToList();
         var (wide, tall) = (articles[0].Pictures[0], articles[1].Pictures[0] with { Height = 3_600 });
         var related = new RelatedContent { Related = articles[2..6] };
@@ -331,6 +333,7 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
         var context = new PageContext(site ?? new SiteOptions(), [.. bySection.Select(section => section.Section)])
         {
             Now = articles[0].FirstPublished.AddMinutes(5),
+            LinksStylesheet = true,
         };
         return Encoding.UTF8.GetString(
             PageLayout.Render(context, HomeView.Render(context, [.. articles.Take(60)], bySection, 24))
