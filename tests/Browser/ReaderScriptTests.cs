@@ -103,7 +103,7 @@ public sealed class ReaderScriptTests(BrowserFixture browser) : IClassFixture<Br
         var page = await browser.OpenAsync(article.Path, 360);
         await browser.Site.ExpectAsync("the page and its stylesheet to be kept", () =>
             page.EvaluateAsync<bool>(
-                "async path => !!(await caches.match(path)) && (await (await caches.open('styles-1')).keys()).length > 0",
+                "async path => !!(await caches.match(path)) && !!(await (await caches.open('styles-1')).keys())[0]",
                 article.Path
             )
         );
