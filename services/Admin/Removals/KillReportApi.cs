@@ -16,7 +16,9 @@ internal static class KillReportApi
             )
             .WithDescription(
                 "Poll it after a kill until `isComplete` is true. A social post with `needsPerson` stays until "
-                    + "somebody deletes it. An article that is not killed gets 404."
+                    + "somebody deletes it. An article that is not killed gets 404. A process that has stopped "
+                    + "reporting counts as `done` after three minutes, because it then serves nothing that it cannot "
+                    + "verify. Webhooks are `done` once the kill is queued for each."
             )
             .ProducesProblem(404);
 

@@ -20,7 +20,8 @@ internal static class SamplesApi
             .WithSummary("Remove the samples for good; after status 202, repeat the request until it returns 200")
             .WithDescription(
                 "It erases the sample articles first, and removes the sample files once every process has confirmed "
-                    + "that. With status 202, `waitingFor` names what is missing."
+                    + "that. With status 202, `waitingFor` names what is missing. Webhooks get `article.withdrawn` for "
+                    + "each sample, and its `guid` is rejected from then on."
             )
             .WithMetadata(
                 new ApiParameter(

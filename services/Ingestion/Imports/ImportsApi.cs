@@ -70,7 +70,8 @@ internal static class ImportsApi
             .WithDescription(
                 "Send the file as the body, or name an `upload`. It is read in the background: poll the URL in "
                     + "`Location`. If an attempt was interrupted, a repetition with the same `Idempotency-Key` gets "
-                    + "409; look for the import in the list."
+                    + "409; look for the import in the list. A restart while the file is being read fails the import, "
+                    + "and you must send it again. The limit is the setting `Ingestion__LargestExport`."
             )
             .WithMetadata(ImportParameters)
             .ProducesProblem(400)
@@ -156,7 +157,8 @@ internal static class ImportsApi
             .WithSummary("Start an import after its dry run; download=false fetches no media")
             .WithDescription(
                 "It runs in the background: poll the import until it has ended. Starting a running or finished import "
-                    + "changes nothing. One that is still being read, has failed or was cancelled gets 409."
+                    + "changes nothing. One that is still being read, has failed or was cancelled gets 409. An import "
+                    + "with comments waits while Audience is down, and says so in `error`."
             )
             .WithMetadata(
                 new ApiParameter(

@@ -31,7 +31,11 @@ internal static class RecordingsApi
                     + "response's `url` in `videos[].address` or `audio[].address` at once. With `isPending`, it plays "
                     + "when the conversion has ended: `GET /api/media/{id}` has the progress. A file that is no "
                     + "recording gets 415, and so does anything but MP4, M4A, WebM and MP3 on a site without a "
-                    + "Transcoder. A damaged or truncated file gets 422."
+                    + "Transcoder. A damaged or truncated file gets 422. A Transcoder reads MP4, QuickTime, Matroska, "
+                    + "WebM, MXF, MPEG streams, AVI, ASF, FLV, DV, Ogg, WAV, AIFF, CAF, FLAC, MP3, AAC, AC-3 and AMR, "
+                    + "up to 8K. It copies what browsers play, and otherwise makes H.264 and AAC without HDR. Video "
+                    + "gets a poster, and above 480p a copy at 360p. MP3, Ogg and MPEG streams do not state their "
+                    + "length, so a truncated one is published as far as it goes."
             )
             .WithMetadata(new ApiParameter("name", "The file's name in the media library."), UploadParameter)
             .ProducesProblem(404)

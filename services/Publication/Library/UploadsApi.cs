@@ -19,7 +19,8 @@ internal static class UploadsApi
             .WithDescription(
                 "Send the parts to the URL in `Location`. Then give the `id` as the parameter `upload` of `POST "
                     + "/api/recordings`, `/api/media/documents` or `/api/imports`. An upload expires a day after its "
-                    + "last part."
+                    + "last part. A recording gets another id in parts than in one request, so a file that is sent "
+                    + "both ways is stored twice."
             )
             .WithMetadata(
                 new ApiParameter(

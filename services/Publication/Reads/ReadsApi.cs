@@ -57,7 +57,10 @@ internal sealed class ReadsApi(ReadStore reads, StorageClient storage, IOptions<
             .WithSummary("Count the reads of each day, and list the most read articles and where readers came from")
             .WithDescription(
                 "The response has every day of the period, the oldest first, in the publication's time zone. A key "
-                    + $"with a section limit gets its articles from among the site's {MaxCandidates} most read."
+                    + $"with a section limit gets its articles from among the site's {MaxCandidates} most read. "
+                    + "Gateways report their 1,000 most read articles every minute, so a crash loses the reads since "
+                    + "then. Each day keeps its 100 most frequent sites and campaigns, and days are kept for 400 "
+                    + "days. While Storage is down, articles have no `headline` or `path`."
             )
             .WithMetadata(limit);
         group

@@ -63,7 +63,11 @@ internal static class SearchApi
             .WithSummary("Search the published articles")
             .WithDescription(
                 $"All pages of a search give {SearchRequest.MaxHits} hits at most. An invalid or repeated parameter "
-                    + "gets 400. By default each client may search five times a second."
+                    + "gets 400. By default each client may search five times a second. Articles must have all words, "
+                    + "in any form or spelling; if too few do, partial matches follow. There are no wildcards, field "
+                    + "prefixes or `AND` and `OR` operators. Search covers headline, standfirst, key points, body, "
+                    + "live posts, bylines, dateline, topics, sections and captions. It ranks by BM25, with a bonus "
+                    + "for recent articles. With OpenSearch, a query with more than 1,024 word forms gets 400."
             )
             .ProducesProblem(400);
         api.MapGet("/related/{id:length(16)}", FindRelatedAsync)

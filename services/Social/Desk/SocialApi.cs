@@ -96,7 +96,8 @@ internal static class SocialApi
             .WithDescription(
                 "Accounts that you leave out follow their mode. Choosing an account for an article that is already out "
                     + "posts it at once. A text that is too long for its network gets 400, and a post that has been "
-                    + "sent 409."
+                    + "sent 409. An automatic account posts within seconds, so store your choices before you publish. "
+                    + "`POST /api/preview` returns the future `article.id` of an article with a `guid`."
             )
             .WithMetadata(
                 new ApiParameter("dryRun", "With `true`, the choices are only checked. By default they are stored.")

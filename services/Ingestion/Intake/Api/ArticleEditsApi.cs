@@ -27,7 +27,8 @@ internal static class ArticleEditsApi
             .WithDescription(
                 "It responds once the change is stored. Null clears a field, and `\"status\": \"Withdrawn\"` "
                     + "unpublishes the article. Check `notice`, which reports side effects such as a scheduled change "
-                    + "that was stopped."
+                    + "that was stopped. A `status` of `Published` overrides a source's withdrawal, but nothing "
+                    + "overrides an expiry. You can also send back the whole `article` from `GET`."
             )
             .SendsETag(ArticlesApi.VersionField)
             .WithMetadata(ApiParameter.IfNoneMatch)
@@ -42,7 +43,8 @@ internal static class ArticleEditsApi
             .WithSummary("Add a note for readers: a correction, clarification, update or retraction")
             .WithDescription(
                 "The note stays through later versions, and appears on the article's page and on `/corrections`. To "
-                    + "reword or remove it, `PATCH` the article's `notes`."
+                    + "reword or remove it, `PATCH` the article's `notes`. Sending it again with `showChanges` off "
+                    + "hides the earlier wording."
             )
             .SendsETag(ArticlesApi.VersionField)
             .WithMetadata(ApiParameter.IfNoneMatch)
@@ -59,7 +61,8 @@ internal static class ArticleEditsApi
             .WithSummary("Schedule a change: the fields to change, the time, and the plan that it replaces")
             .WithDescription(
                 "The response gives its id under `plan`. If somebody edits one of its fields first, the change is "
-                    + "stopped. An article can have 50 scheduled changes, which share 8 MB."
+                    + "stopped. An article can have 50 scheduled changes, which share 8 MB. Each holds the body twice, "
+                    + "so fewer fit if the body is over 80 KB. A change applies on top of earlier ones."
             )
             .SendsETag(ArticlesApi.VersionField)
             .WithMetadata(ApiParameter.IfNoneMatch)

@@ -41,7 +41,8 @@ internal static class ArticleOrdersApi
             .WithDescription(
                 "The article leaves pages, search and feeds until you revive it. Its page returns 410, or 451 if the "
                     + "kind is `Legal`, and sending its guid or text again gets 409. `GET` on this URL reports the "
-                    + "progress."
+                    + "progress. For the time `Storage__CopiesWithin`, another source's near copy gets 409 too. "
+                    + "Editors and the original source can publish a corrected text under a new guid."
             )
             .ProducesProblem(400)
             .ProducesProblem(404);

@@ -134,7 +134,9 @@ internal static class ArticleReadApi
             .WithSummary("List proposals: updates from sources that await an editor's review")
             .WithDescription(
                 "After an editor changes an article, updates from its source wait here until you take or ignore them. "
-                    + "The source's takedowns and embargoes apply at once."
+                    + "The source's takedowns and embargoes apply at once. A source can only postpone a time that an "
+                    + "editor has set. Its later usable version brings back an article that it had withdrawn, unless "
+                    + "an editor has also taken that down."
             )
             .Paged(new HostPaging())
             .Produces<ListedProposal[]>();
@@ -184,7 +186,8 @@ internal static class ArticleReadApi
             .WithDescription(
                 "Each line has one article, the oldest change first, and the posts of live blogs follow at the end. An "
                     + "article that was taken down is a deletion mark with the status `Withdrawn` and no text. The "
-                    + "header `As-Of` gives the time at which the export began; later changes may be missing."
+                    + "header `As-Of` gives the time at which the export began; later changes may be missing. Articles "
+                    + "under embargo are left out."
             )
             .WithMetadata(ApiParameter.Since)
             .Produces<ArticlePublished>(200, "application/x-ndjson");

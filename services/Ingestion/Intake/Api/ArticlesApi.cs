@@ -73,7 +73,9 @@ internal static class ArticlesApi
             .WithSummary("Read an article with its state, version and receipts")
             .WithDescription(
                 "The times `received`, `stored`, `indexed` and `visible` show its progress, and `waiting` counts "
-                    + "changes that are not stored yet. It also reads items in review. An erased article gets 404."
+                    + "changes that are not stored yet. It also reads items in review. An erased article gets 404. By "
+                    + "default `received` and `changes` expire 90 days after the article's last change, and `indexed` "
+                    + "and `visible` then both show the later of their times."
             )
             .ProducesProblem(404);
     }

@@ -26,7 +26,11 @@ internal static class ReviewApi
             .WithDescription(
                 "Without a `time` it is published now, or when its own embargo ends. With the `tag` that you read, the "
                     + "response is 412 if the source has sent another version. A rejected item can still be released. "
-                    + "An unknown field or any query parameter gets 400."
+                    + "An unknown field or any query parameter gets 400. With `changes`, the article counts as edited, "
+                    + "so later texts from the source become proposals. An update that is released for a later time "
+                    + "becomes a scheduled change. Do not release a suspected kill, which would publish its text: kill "
+                    + "the right one of its `candidates`, and reject it. `PATCH`, `PUT` and kills get 409 for an item "
+                    + "that exists only in the queue."
             );
         api.MapPost("/articles/{id}/reject", RejectAsync)
             .TakesDecision()
@@ -34,7 +38,9 @@ internal static class ReviewApi
             .WithDescription(
                 "The item does not return when it is sent again unchanged, and is deleted after 30 days by default. "
                     + "With the `tag` that you read, the response is 412 if the source has sent another version. An "
-                    + "unknown field or any query parameter gets 400."
+                    + "unknown field or any query parameter gets 400. An update in review holds an article under "
+                    + "embargo, whose `embargo` is in the year 2200 meanwhile. Rejecting the update restores the "
+                    + "original time, but the automatic rejection after 30 days does not."
             );
     }
 

@@ -70,7 +70,8 @@ internal static class SourcesApi
             .WithSummary("Add a feed; without a name, discover the feed of a site")
             .WithDescription(
                 "The source is polled at once. Without a `name`, the first feed that is found gives its URL and title. "
-                    + "A URL that is a source already gets 409."
+                    + "A URL that is a source already gets 409. Credentials are sent only to the scheme, host and port "
+                    + "of `address`. AP's key goes in `credentials.token`."
             )
             .ProducesProblem(400)
             .ProducesProblem(409);

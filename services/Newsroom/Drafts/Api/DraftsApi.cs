@@ -26,7 +26,8 @@ internal static class DraftsApi
             .WithDescription(
                 "New content gets status 201, and is checked only when you publish it. With `articleId` or `pageId` "
                     + "the status is 200. A draft holds only content: `guid`, `formerUrls`, `notes` and the times of a "
-                    + "published article are ignored, and a future `embargo` gets 400."
+                    + "published article are ignored, and a future `embargo` gets 400. A key with the scopes `read` "
+                    + "and `write` has an editor's rights over drafts."
             )
             .ProducesDraft()
             .Produces<DraftReport>(StatusCodes.Status201Created);

@@ -1,6 +1,10 @@
 namespace Broadsheet.Contracts;
 
-/// <summary>The desk's choices for an article's push notification. No device gets it twice.</summary>
+/// <summary>
+/// The desk's choices for an article's push notification. No device gets it twice. To send a withheld one, clear
+/// <c>isWithheld</c> and set <c>at</c>. A new headline or a correction removes the title and text, unless the same
+/// change sets them.
+/// </summary>
 public sealed record ArticleAlert : ExtensibleRecord
 {
     public const int MaxTitle = 140;

@@ -2,7 +2,10 @@ using Broadsheet.Site.Settings;
 
 namespace Broadsheet.Site.Legal;
 
-/// <summary>The legal pages of one edition. Each is the id of a static page, a path or an HTTPS URL.</summary>
+/// <summary>
+/// The legal pages of one edition. Each is the id of a static page, a path or an HTTPS URL. A page from a Markdown file
+/// needs its path.
+/// </summary>
 public sealed record LegalDetails
 {
     public const int MaxLength = 500;
