@@ -31,7 +31,7 @@ internal static class PageMetrics
         SiteMetrics.CreateObservedCounter(
             CounterName,
             "{page}",
-            "Answers to requests for pages, by the state of the cache, the path and the status.",
+            "Responses with pages, by `cache`, `http_response_status_code` and `path`: `fast` or `ordinary`.",
             () => ReadCounts(PageCounts)
         );
 
@@ -40,7 +40,7 @@ internal static class PageMetrics
         SiteMetrics.CreateObservedCounter(
             "broadsheet.gateway.pictures",
             "{picture}",
-            "Answers to requests for pictures, by the state of the cache, the path and the status.",
+            "Responses with pictures, by `cache`, `http_response_status_code` and `path`.",
             () => ReadCounts(PictureCounts)
         );
 

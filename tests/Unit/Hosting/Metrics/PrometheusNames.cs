@@ -16,6 +16,7 @@ internal static class PrometheusNames
             .Select(property => property.GetValue(null))
             .OfType<Instrument>(),
         PageMetrics.Counter,
+        PageMetrics.PictureCounter,
     ];
 
     /// <summary>
