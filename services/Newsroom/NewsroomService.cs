@@ -14,6 +14,7 @@ using Broadsheet.Newsroom.Drafts.Api;
 using Broadsheet.Newsroom.FirstRun;
 using Broadsheet.Newsroom.Fronts;
 using Broadsheet.Newsroom.Guard;
+using Broadsheet.Newsroom.Help;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Imports;
 using Broadsheet.Newsroom.Inbox;
@@ -83,6 +84,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddIdempotency(Name);
         builder.AddDrafts();
         builder.AddDesk();
+        builder.Services.AddSingleton<HelpSearch>().AddScoped<HelpPages>();
         builder.AddPlanning();
         builder.AddSettingsPages();
         builder.Services.AddScoped<SetupChecklist>();
@@ -128,6 +130,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         pages.MapSetup();
         pages.MapSettings();
         pages.MapDesk();
+        HelpPages.Map(pages);
         pages.MapCalendar();
         pages.MapOverview();
         pages.MapAddress();

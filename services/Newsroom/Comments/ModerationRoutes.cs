@@ -39,7 +39,7 @@ internal static class ModerationRoutes
         services.AddDocuments(NewsroomService.Name, DeskNotice.Schema);
         services.AddJob<DeskNotifier>();
         services.AddSingleton(
-            new NavigationLink(NavigationPlace.Readers, "comments", Queue, Permissions.Publish)
+            new NavigationLink(NavigationPlace.Readers, "comments", Queue, "editors/comments", Permissions.Publish)
             {
                 IconPath = Bubble,
                 CountAsync = CountQueuedAsync,
@@ -47,7 +47,13 @@ internal static class ModerationRoutes
             }
         );
         services.AddSingleton(
-            new NavigationLink(NavigationPlace.Readers, "messages", Messages, Permissions.Publish)
+            new NavigationLink(
+                NavigationPlace.Readers,
+                "messages",
+                Messages,
+                "editors/comments#read-messages-and-error-reports",
+                Permissions.Publish
+            )
             {
                 IconPath = Envelope,
                 CountAsync = CountMessagesAsync,
@@ -55,7 +61,13 @@ internal static class ModerationRoutes
             }
         );
         services.AddSingleton(
-            new NavigationLink(NavigationPlace.Subpage, "bans", Bans, Permissions.Publish)
+            new NavigationLink(
+                NavigationPlace.Subpage,
+                "bans",
+                Bans,
+                "editors/comments#watch-or-ban-a-member",
+                Permissions.Publish
+            )
             {
                 Title = "comments.bans",
                 IsOffered = context =>
@@ -63,7 +75,13 @@ internal static class ModerationRoutes
             }
         );
         services.AddSingleton(
-            new NavigationLink(NavigationPlace.Audience, "commentSettings", Settings, Permissions.Administer)
+            new NavigationLink(
+                NavigationPlace.Audience,
+                "commentSettings",
+                Settings,
+                "administrators/comments",
+                Permissions.Administer
+            )
             {
                 Labels =
                 [

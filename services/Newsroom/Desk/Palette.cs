@@ -2,6 +2,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Help;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Settings;
 using Broadsheet.Newsroom.StaticPages;
@@ -9,7 +10,7 @@ using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.Desk;
 
-/// <summary>Finds the actions, pages, settings, drafts and articles that <c>Ctrl+K</c> offers.</summary>
+/// <summary>Finds the actions, pages, settings, drafts, articles and help that <c>Ctrl+K</c> offers.</summary>
 internal sealed class Palette(
     DeskLists lists,
     SettingsSearch settings,
@@ -63,6 +64,8 @@ internal sealed class Palette(
                     row.Url
                 ))
         );
+        if (words.Length > 1)
+            entries.AddRange(FindHelp(words));
         if (words.Length > 0)
             entries.Add(new(text["palette.all", words], text["nav.all"], query.ToUrl()));
         var notice = groups.Select(group => group.Notice).FirstOrDefault(notice => notice is not null);
@@ -93,7 +96,17 @@ internal sealed class Palette(
             );
         foreach (var link in NewsroomMap.ListFor(context))
             yield return CreateEntry(link);
+        yield return new(text["nav.help"], text["palette.page"], ManualUrl.Root);
     }
+
+    private IEnumerable<PaletteEntry> FindHelp(string words) =>
+        EmbeddedManual
+            .FindHeadings(words)
+            .Take(RowsPerView)
+            .Select(section => new PaletteEntry(section.Heading, DescribeHelp(section), section.Url));
+
+    private string DescribeHelp(ManualSection section) =>
+        section.IsTop ? text["nav.help"] : text["nav.help"] + text.Separator + section.PageTitle;
 
     private PaletteEntry CreateEntry(NavigationLink link) =>
         new(text[link.Title], text[link.IsInSettings ? "nav.settings" : "palette.page"], link.Url);

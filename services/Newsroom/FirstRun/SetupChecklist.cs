@@ -101,7 +101,11 @@ internal sealed class SetupChecklist(
         var hasBackup = status?.Backup is { Failure: null } backup && status.Time - backup.LastAt < BackupAge;
         return
         [
-            new("https", null, new Uri(site.Value.Address).Scheme == Uri.UriSchemeHttps),
+            new(
+                "https",
+                ManualUrl.Root + "/deployment/https",
+                new Uri(site.Value.Address).Scheme == Uri.UriSchemeHttps
+            ),
             new("backups", "/newsroom/backups", hasBackup),
         ];
     }

@@ -10,11 +10,13 @@ namespace Broadsheet.Newsroom.Layout;
 /// <param name="Place">The place that lists it.</param>
 /// <param name="Name">Name of its icon and of its UI texts.</param>
 /// <param name="Url">Path and query.</param>
+/// <param name="Help">The page of the manual that explains it, such as <c>editors/fronts#launch</c>.</param>
 /// <param name="Needs">The permission that the page needs.</param>
 internal sealed record NavigationLink(
     NavigationPlace Place,
     string Name,
     string Url,
+    string Help,
     Permissions Needs = Permissions.Read
 )
 {

@@ -21,73 +21,143 @@ internal static class NewsroomMap
 
     private static readonly NavigationLink[] BuiltIn =
     [
-        new(NavigationPlace.Daily, "overview", "/newsroom/overview"),
-        new(NavigationPlace.Daily, "all", "/newsroom"),
-        new(NavigationPlace.Daily, "waiting", "/newsroom?view=waiting") { CountAsync = CountDraftsAsync },
-        new(NavigationPlace.Daily, "calendar", "/newsroom/calendar"),
-        new(NavigationPlace.Daily, "inbox", "/newsroom/inbox", Permissions.Publish) { CountAsync = CountInboxAsync },
-        new(NavigationPlace.Daily, "live", "/newsroom/live") { IsOffered = MayPost },
-        new(NavigationPlace.Daily, "fronts", "/newsroom/fronts", Permissions.Publish),
-        new(NavigationPlace.Daily, "media", "/newsroom/media"),
-        new(NavigationPlace.Daily, "pages", "/newsroom/pages", Permissions.Publish),
-        new(NavigationPlace.Readers, "newsletters", "/newsroom/newsletters", Permissions.Publish)
+        new(NavigationPlace.Daily, "overview", "/newsroom/overview", "editors/overview-dashboard"),
+        new(NavigationPlace.Daily, "all", "/newsroom", "editors/newsroom"),
+        new(NavigationPlace.Daily, "waiting", "/newsroom?view=waiting", "editors/newsroom")
+        {
+            CountAsync = CountDraftsAsync,
+        },
+        new(NavigationPlace.Daily, "calendar", "/newsroom/calendar", "editors/calendar"),
+        new(NavigationPlace.Daily, "inbox", "/newsroom/inbox", "editors/wire-inbox", Permissions.Publish)
+        {
+            CountAsync = CountInboxAsync,
+        },
+        new(NavigationPlace.Daily, "live", "/newsroom/live", "editors/publishing#run-a-live-blog")
+        {
+            IsOffered = MayPost,
+        },
+        new(NavigationPlace.Daily, "fronts", "/newsroom/fronts", "editors/fronts", Permissions.Publish),
+        new(NavigationPlace.Daily, "media", "/newsroom/media", "editors/media-library"),
+        new(NavigationPlace.Daily, "pages", "/newsroom/pages", "editors/static-pages", Permissions.Publish),
+        new(NavigationPlace.Readers, "newsletters", "/newsroom/newsletters", "editors/newsletters", Permissions.Publish)
         {
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Readers, "members", "/newsroom/members", Permissions.Administer)
+        new(NavigationPlace.Readers, "members", "/newsroom/members", "administrators/members", Permissions.Administer)
         {
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Settings, "settings", SettingsUrl, Permissions.Publish),
-        new(NavigationPlace.Foot, "site", "/"),
-        new(NavigationPlace.Foot, "account", "/newsroom/account")
+        new(NavigationPlace.Settings, "settings", SettingsUrl, "administrators/site-settings", Permissions.Publish),
+        new(NavigationPlace.Foot, "site", "/", "get-started/concepts"),
+        new(
+            NavigationPlace.Foot,
+            "account",
+            "/newsroom/account",
+            "administrators/people-and-sign-in#passwords-passkeys-and-single-sign-on"
+        )
         {
             Labels = ["people.password", "passkey.title", "account.totp", "account.sessions"],
         },
-        new(NavigationPlace.DeskView, "mine", "/newsroom?view=mine"),
-        new(NavigationPlace.DeskView, "drafts", "/newsroom?view=drafts"),
-        new(NavigationPlace.DeskView, "scheduled", "/newsroom?view=scheduled"),
-        new(NavigationPlace.DeskView, "published", "/newsroom?view=published"),
-        new(NavigationPlace.DeskView, "outdated", "/newsroom?view=outdated") { IsOffered = HasEditions },
-        new(NavigationPlace.DeskView, "unpublished", "/newsroom?view=unpublished"),
-        new(NavigationPlace.DeskView, "killed", "/newsroom?view=killed"),
-        new(NavigationPlace.DeskView, "bin", "/newsroom?view=bin"),
-        new(NavigationPlace.Subpage, "readers", "/newsroom/newsletters/readers", Permissions.Administer)
+        new(NavigationPlace.DeskView, "mine", "/newsroom?view=mine", "editors/newsroom"),
+        new(NavigationPlace.DeskView, "drafts", "/newsroom?view=drafts", "editors/newsroom"),
+        new(NavigationPlace.DeskView, "scheduled", "/newsroom?view=scheduled", "editors/newsroom"),
+        new(NavigationPlace.DeskView, "published", "/newsroom?view=published", "editors/newsroom"),
+        new(
+            NavigationPlace.DeskView,
+            "outdated",
+            "/newsroom?view=outdated",
+            "editors/translations#when-the-original-changes"
+        )
+        {
+            IsOffered = HasEditions,
+        },
+        new(NavigationPlace.DeskView, "unpublished", "/newsroom?view=unpublished", "editors/newsroom"),
+        new(NavigationPlace.DeskView, "killed", "/newsroom?view=killed", "editors/newsroom"),
+        new(NavigationPlace.DeskView, "bin", "/newsroom?view=bin", "editors/newsroom"),
+        new(
+            NavigationPlace.Subpage,
+            "readers",
+            "/newsroom/newsletters/readers",
+            "administrators/newsletters#find-block-or-erase-a-reader",
+            Permissions.Administer
+        )
         {
             Title = "readers.title",
             Labels = ["nav.subscribers"],
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Subpage, "readerImport", "/newsroom/newsletters/readers/import", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "readerImport",
+            "/newsroom/newsletters/readers/import",
+            "administrators/newsletters#import-your-readers",
+            Permissions.Administer
+        )
         {
             Title = "readers.import",
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Subpage, "newNewsletter", "/newsroom/newsletters/edit", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "newNewsletter",
+            "/newsroom/newsletters/edit",
+            "administrators/newsletters",
+            Permissions.Administer
+        )
         {
             Title = "newsletters.new",
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Subpage, "attention", "/newsroom/members/attention", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "attention",
+            "/newsroom/members/attention",
+            "administrators/members#settle-differences-with-stripe",
+            Permissions.Administer
+        )
         {
             Title = "members.attention",
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Subpage, "memberImport", "/newsroom/members/import", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "memberImport",
+            "/newsroom/members/import",
+            "administrators/move-members",
+            Permissions.Administer
+        )
         {
             Title = "members.import",
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Subpage, "newTier", "/newsroom/members/tier", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "newTier",
+            "/newsroom/members/tier",
+            "administrators/members#create-a-tier",
+            Permissions.Administer
+        )
         {
             Title = "members.newTier",
             IsOffered = ReachesReaders,
         },
-        new(NavigationPlace.Subpage, "newSponsor", "/newsroom/sponsors/new", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "newSponsor",
+            "/newsroom/sponsors/new",
+            "administrators/sponsors",
+            Permissions.Administer
+        )
         {
             Title = "sponsors.new",
         },
-        new(NavigationPlace.Subpage, "samples", "/newsroom/setup/samples", Permissions.Administer)
+        new(
+            NavigationPlace.Subpage,
+            "samples",
+            "/newsroom/setup/samples",
+            "administrators/remove-samples",
+            Permissions.Administer
+        )
         {
             Title = "samples.title",
         },
@@ -112,6 +182,10 @@ internal static class NewsroomMap
             .MaxBy(link => link.Url.Length);
         return page?.Place == NavigationPlace.DeskView ? links.Find(link => link.IsOnDesk) : page;
     }
+
+    /// <summary>The manual's page for a request's page, or else for the nearest declared page above it.</summary>
+    public static string? FindHelp(HttpContext context) =>
+        ListAll(context).Where(link => link.IsCurrent(context.Request)).MaxBy(link => link.Url.Length)?.Help;
 
     private static Actor GetActor(HttpContext context) => context.Features.Get<Actor>()!;
 

@@ -58,8 +58,20 @@ public sealed class SectionNamedNewsroomTests
             using var moved = await site.Reader.GetAsync(list);
             Assert.Contains(oldPath, await site.Reader.GetStringAsync(moved.Headers.Location));
         }
+        await site.PostArticleAsync(
+            new
+            {
+                section = "Newsroom / Help",
+                headline = "Ask us",
+                body = "<p>Call.</p>",
+            }
+        );
+        await site.SettleAsync();
+        using (var moved = await site.Reader.GetAsync("/newsroom/help"))
+            Assert.Equal("/newsroom-section/help", moved.Headers.Location?.OriginalString);
         using var editor = await NewsroomClient.CreateAsync(site);
         Assert.Contains("New article", await editor.GetPageAsync("/newsroom"));
+        Assert.Contains("The Broadsheet manual", await editor.GetPageAsync("/newsroom/help"));
         foreach (var feed in new[] { "/newsroom/feed.xml", "/newsroom/awards/feed.atom" })
         {
             using var moved = await site.Reader.GetAsync(feed);

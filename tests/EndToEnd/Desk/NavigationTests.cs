@@ -67,6 +67,35 @@ public sealed class NavigationTests(OneProcessSite site) : IClassFixture<OneProc
     }
 
     [Fact]
+    public async Task Every_page_links_to_a_section_of_the_help()
+    {
+        using var person = await CreateWithAllPagesAsync("administrator");
+        var story = new TestStory(site);
+        await story.PostAsync();
+        await site.SettleAsync();
+        using var opened = await person.Http.GetAsync($"/newsroom/articles/{story.Id}/edit");
+        var editor = opened.Headers.Location!.OriginalString;
+        var article = "/newsroom/articles/" + story.Id;
+        string[] undeclared = [article, article + "/kill", article + "/social", editor, editor + "/versions"];
+        var faults = new List<string>();
+
+        foreach (var url in (await SearchAsync(person, "")).Except(["/", "/newsroom/help"]).Concat(undeclared))
+        {
+            var link = Regex.Match(
+                await person.GetPageAsync(url),
+                "href=\"(/newsroom/help/[^\"#]+)#?([^\"]*)\"[^>]*rel=\"help"
+            );
+            using var help = await person.Http.GetAsync(link.Groups[1].Value);
+            var anchor = link.Groups[2].Value;
+            var hasAnchor = anchor is "" || (await help.Content.ReadAsStringAsync()).Contains($"id=\"{anchor}\"");
+            if (!link.Success || !help.IsSuccessStatusCode || !hasAnchor)
+                faults.Add($"{url}: {link.Value}");
+        }
+
+        Assert.True(faults is [], string.Join('\n', faults));
+    }
+
+    [Fact]
     public async Task Every_setting_that_the_search_offers_is_on_its_page()
     {
         using var person = await CreateWithAllPagesAsync("administrator");

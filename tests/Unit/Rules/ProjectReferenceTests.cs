@@ -58,7 +58,8 @@ public sealed class ProjectReferenceTests
         ),
         ["services/Newsroom"] = (
             "Api Clients Contracts Hosting Mail Site Stores Text Themes Web",
-            "DnsClient Markdig Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
+            "DnsClient Lucene.Net Lucene.Net.Analysis.Common Markdig "
+                + "Microsoft.AspNetCore.Authentication.OpenIdConnect QRCoder"
         ),
         ["services/Audience"] = (
             "Api Clients Contracts Fetching Hosting Mail Site Stores Web",

@@ -1,0 +1,43 @@
+using Broadsheet.Newsroom.Help;
+using Xunit;
+
+namespace Broadsheet.Tests.Unit.Newsroom;
+
+public sealed class HelpSearchTests : IDisposable
+{
+    private readonly HelpSearch search = new();
+
+    [Theory]
+    [InlineData("How do I restore a backup?", "/deployment/restore")]
+    [InlineData("rolling back", "/upgrading")]
+    [InlineData("what remains after erasing an article", "/reference/erasure")]
+    [InlineData("schedule an article", "/editors/publishing")]
+    [InlineData("Cdn__PurgesPerMinute", "/settings")]
+    [InlineData("DiskFull", "/runbooks/machines")]
+    public void A_question_finds_its_page_among_the_first_results(string question, string page) =>
+        Assert.Contains(
+            "/newsroom/help" + page,
+            search.Find(question).Take(3).Select(hit => hit.Section.Url.Split('#')[0])
+        );
+
+    [Fact]
+    public void The_excerpt_of_a_table_is_its_row_with_the_words()
+    {
+        var hit = search.Find("Audience__GiftsPerMonth").First(hit => hit.Section.PageTitle == "Settings");
+
+        Assert.StartsWith("Audience__GiftsPerMonth · whole number · 10", hit.Excerpt);
+    }
+
+    [Theory]
+    [InlineData("the of")]
+    [InlineData("*?\"(")]
+    [InlineData("پشتیبان")]
+    public void Words_that_say_nothing_or_are_not_in_the_manual_find_nothing(string words) =>
+        Assert.Empty(search.Find(words));
+
+    [Fact]
+    public void Of_a_pasted_log_the_beginning_is_searched() =>
+        Assert.NotEmpty(search.Find("backup " + string.Join(' ', Enumerable.Range(0, 2_000))));
+
+    public void Dispose() => search.Dispose();
+}
