@@ -41,6 +41,8 @@ services:
     <<: *tool
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=60d]
+    environment:
+      SITE_ADDRESS: ${Site__Address:-${BROADSHEET_ADDRESS:-http://localhost:${BROADSHEET_PORT:-8080}}}
     volumes: ["./deploy/observability/prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
 
   alertmanager:

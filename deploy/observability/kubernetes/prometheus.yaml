@@ -1,6 +1,8 @@
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
+  # Alerts link to the runbooks in the site's help.
+  external_labels: { site: "${SITE_ADDRESS}" }
 rule_files: [rules.yaml]
 alerting:
   alertmanagers:

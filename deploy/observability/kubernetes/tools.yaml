@@ -54,6 +54,9 @@ spec:
         - name: tool
           image: prom/prometheus:v3.5.0
           args: ["--config.file=/etc/prometheus/prometheus.yaml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=60d"]
+          env:
+            - name: SITE_ADDRESS
+              valueFrom: { configMapKeyRef: { name: settings, key: Site__Address, optional: true } }
           ports: [{ name: http, containerPort: 9090, protocol: TCP }]
           resources:
             requests: { cpu: 100m, memory: 512Mi, ephemeral-storage: 64Mi }

@@ -3,6 +3,7 @@ rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
   - name: "PagesFail fires: a tenth of the pages fail for ten minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_gateway_pages_total{http_response_status_code="200"}', values: '0+900x60' }
@@ -14,6 +15,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/readers.md#pagesfail
+              runbook_url: https://news.example/newsroom/help/runbooks/readers#pagesfail
               summary: '1.818% of the pages fail; 0.05 % are allowed'
   - name: "PagesFail stays quiet: one page in five thousand fails"
     interval: 1m
@@ -24,6 +26,7 @@ tests:
       - alertname: PagesFail
         eval_time: 60m
   - name: "ArticlesLate fires: every second article is late for ten minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_article_delay_seconds_count{step="visible"}', values: '0+1x60' }
@@ -35,6 +38,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#articleslate
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#articleslate
               summary: '8.333% of the articles are visible only after more than a second; 1 % are allowed'
   - name: "ArticlesLate stays quiet: one late article in a quiet hour"
     interval: 1m
@@ -45,6 +49,7 @@ tests:
       - alertname: ArticlesLate
         eval_time: 60m
   - name: "ArticlesUnanswered fires: an article waits for six minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_articles_oldest_age_seconds{state="waiting"}', values: '0+60x7' }
@@ -55,6 +60,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#articlesunanswered
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#articlesunanswered
               summary: 'An accepted article has waited for Storage for 7m 0s'
   - name: "ArticlesUnanswered stays quiet: articles wait for a minute at most"
     interval: 1m
@@ -64,6 +70,7 @@ tests:
       - alertname: ArticlesUnanswered
         eval_time: 7m
   - name: "ArticlesUnannounced fires: an article waits for six minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_articles_oldest_age_seconds{state="unannounced"}', values: '0+60x7' }
@@ -74,6 +81,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#articlesunannounced
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#articlesunannounced
               summary: 'A stored article has waited to be announced for 7m 0s'
   - name: "ArticlesUnannounced stays quiet: an article waits for Storage, which is another alert"
     interval: 1m
@@ -84,6 +92,7 @@ tests:
       - alertname: ArticlesUnannounced
         eval_time: 7m
   - name: "ReleasesWaiting fires: a story is held back for two minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_release_wait_seconds{instance="a"}', values: '0 60 120' }
@@ -94,6 +103,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#releaseswaiting
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#releaseswaiting
               summary: 'A scheduled story has been held back past its time for 2m 0s'
   - name: "ReleasesWaiting stays quiet: stories wait for a restart of Ingestion"
     interval: 1m
@@ -103,6 +113,7 @@ tests:
       - alertname: ReleasesWaiting
         eval_time: 2m
   - name: "PagesBehind fires: the pages get no news for seven minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_articles_newest_time_seconds{place="storage"}', values: '0+60x10' }
@@ -114,6 +125,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#pagesbehind
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#pagesbehind
               summary: 'The pages lack the news of the last 8m 0s'
   - name: "PagesBehind stays quiet: the pages follow at once"
     interval: 1m
@@ -124,6 +136,7 @@ tests:
       - alertname: PagesBehind
         eval_time: 10m
   - name: "SearchBehind fires: one of two indexes stands still"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_articles_newest_time_seconds{place="storage"}', values: '0+60x30' }
@@ -136,6 +149,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#searchbehind
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#searchbehind
               summary: 'A search index lacks the news of the last 30m 0s'
   - name: "SearchBehind stays quiet: an index catches up within ten minutes"
     interval: 1m
@@ -146,6 +160,7 @@ tests:
       - alertname: SearchBehind
         eval_time: 30m
   - name: "MessagesFailed fires: a message waits for an operator"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_messages_failed{consumer="store-article"}', values: '0 1 1 1' }
@@ -156,6 +171,7 @@ tests:
           - exp_labels: { consumer: store-article, severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#messagesfailed
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#messagesfailed
               summary: 'store-article has given up 1 messages; they wait for you'
   - name: "MessagesFailed stays quiet: all messages were sent again"
     interval: 1m
@@ -165,6 +181,7 @@ tests:
       - alertname: MessagesFailed
         eval_time: 3m
   - name: "WebhooksBehind fires: a receiver is down for half an hour"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: broadsheet_webhooks_oldest_age_seconds, values: '0+60x30' }
@@ -175,6 +192,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#webhooksbehind
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#webhooksbehind
               summary: "A webhook's message has waited for 30m 0s"
   - name: "WebhooksBehind stays quiet: a receiver is back after ten minutes"
     interval: 1m
@@ -184,6 +202,7 @@ tests:
       - alertname: WebhooksBehind
         eval_time: 30m
   - name: "SourcesBroken fires: three of ten sources fail"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_sources{state="ok"}', values: '7x40' }
@@ -197,6 +216,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#sourcesbroken
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#sourcesbroken
               summary: '30% of the sources cannot be read'
   - name: "SourcesBroken stays quiet: one of ten fails, and some are paused by hand"
     interval: 1m
@@ -208,6 +228,7 @@ tests:
       - alertname: SourcesBroken
         eval_time: 40m
   - name: "SourcesGivenUp fires: a feed is gone"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_sources{state="ok"}', values: '40x3' }
@@ -219,6 +240,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#sourcesgivenup
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#sourcesgivenup
               summary: '1 sources failed so often that they are no longer polled'
   - name: "SourcesGivenUp stays quiet: a feed fails and is tried again"
     interval: 1m
@@ -229,6 +251,7 @@ tests:
       - alertname: SourcesGivenUp
         eval_time: 3m
   - name: "ReviewOverdue fires: an item waits for more than four hours"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_review_oldest_age_seconds{instance="a"}', values: '14400+60x6' }
@@ -239,6 +262,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/news-flow.md#reviewoverdue
+              runbook_url: https://news.example/newsroom/help/runbooks/news-flow#reviewoverdue
               summary: 'An item has waited for review for 4h 6m 0s'
   - name: "ReviewOverdue stays quiet: many items wait, none for more than an hour"
     interval: 1m
@@ -249,6 +273,7 @@ tests:
       - alertname: ReviewOverdue
         eval_time: 10m
   - name: "GatewayDown fires: the only gateway is gone"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'up{job="broadsheet",service="gateway",instance="a"}', values: '1 0 0 0' }
@@ -260,6 +285,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/machines.md#gatewaydown
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#gatewaydown
               summary: 'No gateway answers: readers see nothing'
   - name: "GatewayDown stays quiet: one of two gateways is gone"
     interval: 1m
@@ -270,6 +296,7 @@ tests:
       - alertname: GatewayDown
         eval_time: 3m
   - name: "ServiceDown fires: the only Storage is gone"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'up{job="broadsheet",service="storage",instance="a"}', values: '1 0 0 0' }
@@ -280,6 +307,7 @@ tests:
           - exp_labels: { service: storage, severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/machines.md#servicedown
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#servicedown
               summary: 'No process of storage answers'
   - name: "ServiceDown stays quiet: one of two processes restarts"
     interval: 1m
@@ -290,6 +318,7 @@ tests:
       - alertname: ServiceDown
         eval_time: 3m
   - name: "BrokerUnreachable fires: no process is connected"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_bus_connected{instance="a"}', values: '1 0 0 0' }
@@ -301,6 +330,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/machines.md#brokerunreachable
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#brokerunreachable
               summary: 'No process is connected to a broker that delivers'
   - name: "BrokerUnreachable stays quiet: one process reconnects"
     interval: 1m
@@ -311,6 +341,7 @@ tests:
       - alertname: BrokerUnreachable
         eval_time: 3m
   - name: "DatabaseUnreachable fires: the database answers nobody"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_store_available{instance="a"}', values: '1 0 0 0' }
@@ -321,6 +352,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/machines.md#databaseunreachable
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#databaseunreachable
               summary: 'The database answers no process'
   - name: "DatabaseUnreachable stays quiet: it answers again after a minute"
     interval: 1m
@@ -330,6 +362,7 @@ tests:
       - alertname: DatabaseUnreachable
         eval_time: 3m
   - name: "SearchEngineUnreachable fires: it answers nobody"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_search_engine_up{instance="a"}', values: '1 0 0 0 0' }
@@ -340,6 +373,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/machines.md#searchengineunreachable
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#searchengineunreachable
               summary: 'No process of Search can use OpenSearch: readers cannot search'
   - name: "SearchEngineUnreachable stays quiet: another process reaches it"
     interval: 1m
@@ -350,6 +384,7 @@ tests:
       - alertname: SearchEngineUnreachable
         eval_time: 4m
   - name: "MediaStoreUnreachable fires: it answers nobody"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_media_store_up{instance="a"}', values: '1 0 0 0 0' }
@@ -360,6 +395,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/machines.md#mediastoreunreachable
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#mediastoreunreachable
               summary: 'No process of Storage can use the S3 bucket: only cached pictures are served'
   - name: "MediaStoreUnreachable stays quiet: another process reaches it"
     interval: 1m
@@ -370,6 +406,7 @@ tests:
       - alertname: MediaStoreUnreachable
         eval_time: 4m
   - name: "DiskNearlyFull fires: 8 % are free"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_disk_free_bytes{instance="a",folder="/data"}', values: '8x3' }
@@ -381,6 +418,7 @@ tests:
           - exp_labels: { folder: /data, instance: a, severity: ticket }
             exp_annotations:
               runbook: docs/runbooks/machines.md#disknearlyfull
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#disknearlyfull
               summary: 'The disk of /data on a has 8% left'
   - name: "DiskNearlyFull stays quiet: half is free"
     interval: 1m
@@ -391,6 +429,7 @@ tests:
       - alertname: DiskNearlyFull
         eval_time: 3m
   - name: "DiskFull fires: 1 % is free"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_disk_free_bytes{instance="a",folder="/data"}', values: '1x3' }
@@ -402,6 +441,7 @@ tests:
           - exp_labels: { folder: /data, instance: a, severity: page }
             exp_annotations:
               runbook: docs/runbooks/machines.md#diskfull
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#diskfull
               summary: 'The disk of /data on a is full: articles are refused'
   - name: "DiskFull stays quiet: 8 % are free"
     interval: 1m
@@ -412,6 +452,7 @@ tests:
       - alertname: DiskFull
         eval_time: 3m
   - name: "CdnPurgeFailing fires: purges fail for six minutes"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_cdn_failing{instance="a"}', values: '1x6' }
@@ -422,6 +463,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               runbook: docs/runbooks/machines.md#cdnpurgefailing
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#cdnpurgefailing
               summary: 'The CDN is not purged: it may serve outdated or killed pages'
   - name: "CdnPurgeFailing stays quiet: a purge succeeds in between"
     interval: 1m
@@ -431,6 +473,7 @@ tests:
       - alertname: CdnPurgeFailing
         eval_time: 6m
   - name: "OutsideServiceFailing fires: one process has a wrong relay password and a wrong Stripe key"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_outside_service_up{instance="a",name="mail-relay"}', values: '0x6' }
@@ -443,10 +486,12 @@ tests:
           - exp_labels: { severity: ticket, name: mail-relay }
             exp_annotations:
               runbook: docs/runbooks/machines.md#outsideservicefailing
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#outsideservicefailing
               summary: 'The outside service mail-relay is failing: broadsheet doctor has the remedy'
           - exp_labels: { severity: ticket, name: stripe }
             exp_annotations:
               runbook: docs/runbooks/machines.md#outsideservicefailing
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#outsideservicefailing
               summary: 'The outside service stripe is failing: broadsheet doctor has the remedy'
   - name: "OutsideServiceFailing stays quiet: a short outage, and one with an alert of its own"
     interval: 1m
@@ -457,6 +502,7 @@ tests:
       - alertname: OutsideServiceFailing
         eval_time: 6m
   - name: "JobFailing fires: a job fails every minute"
+    external_labels: { site: "https://news.example" }
     interval: 1m
     input_series:
       - { series: 'broadsheet_job_failures{instance="a",job_name="digests"}', values: '0+1x21' }
@@ -467,6 +513,7 @@ tests:
           - exp_labels: { severity: ticket, job_name: digests }
             exp_annotations:
               runbook: docs/runbooks/machines.md#jobfailing
+              runbook_url: https://news.example/newsroom/help/runbooks/machines#jobfailing
               summary: 'The job digests keeps failing'
   - name: "JobFailing stays quiet: the job recovers"
     interval: 1m

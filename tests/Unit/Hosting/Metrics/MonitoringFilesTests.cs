@@ -32,6 +32,8 @@ public sealed partial class MonitoringFilesTests
             File.ReadAllText(Path.Combine(Root, runbook.Groups[1].Value)),
             StringComparison.Ordinal
         );
+        var page = runbook.Groups[1].Value["docs/".Length..^".md".Length];
+        Assert.Contains($"{{{{ $externalLabels.site }}}}/newsroom/help/{page}#{runbook.Groups[2].Value}\"", rule);
 
         var tests = string.Concat(
             Directory.EnumerateFiles(Path.Combine(Folder, "prometheus"), "*.test.yaml").Select(File.ReadAllText)
