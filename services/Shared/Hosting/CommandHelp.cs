@@ -5,12 +5,13 @@ namespace Broadsheet.Hosting;
 /// <summary>The output of every process for <c>--help</c>, <c>--version</c> and a wrong command line.</summary>
 public static class CommandHelp
 {
-    private const string CommonHelp = """
+    /// <summary>The options and settings that every program has.</summary>
+    public const string CommonHelp = """
 
           --version       print the version
           --health[=ready|live|startup]   check the process that runs with these settings; exit code 0 if healthy
 
-        Settings are read from the environment, or from --Section:Name=value. docs/settings.md lists them all:
+        Settings are read from the environment, or from --Section:Name=value. The site lists all at /newsroom/help/settings:
           ASPNETCORE_HTTP_PORTS          port to listen on
           ConnectionStrings__OpenSearch  https://user:password@host:9200/index; without it Search uses Lucene
           ConnectionStrings__RabbitMQ    amqp://user:password@host; without it events stay in this process

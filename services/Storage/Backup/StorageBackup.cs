@@ -179,7 +179,7 @@ internal static class StorageBackup
         if (!await losses.IsLostPictureAsync(id, cancellation))
             return Results.NotFound();
         return Results.Problem(
-            $"The site has lost the picture {id}. See docs/runbooks/lost-data.md.",
+            $"The site has lost the picture {id}. See {ManualUrl.LostData}",
             statusCode: StatusCodes.Status409Conflict
         );
     }

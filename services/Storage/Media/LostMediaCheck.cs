@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 
 namespace Broadsheet.Storage.Media;
@@ -33,7 +34,7 @@ internal sealed partial class LostMediaCheck(LostMediaFinder finder, ILogger<Los
     {
         [LoggerMessage(
             Level = LogLevel.Error,
-            Message = "{Count} media files are missing, among them {Ids}. See docs/runbooks/lost-data.md"
+            Message = "{Count} media files are missing, among them {Ids}. See " + ManualUrl.LostData
         )]
         public static partial void Lost(ILogger logger, int count, string ids);
     }

@@ -53,7 +53,7 @@ public sealed class LostStoreTests
 
         await new MongoClient(url).DropDatabaseAsync($"{url.DatabaseName}-audience");
         await site.AdvanceAsync(TimeSpan.FromMinutes(1));
-        await Doctor.AssertSaysAsync(site, "MongoDB has lost the data of audience", "lost-data.md");
+        await Doctor.AssertSaysAsync(site, "MongoDB has lost the data of audience", GetRunbook(site));
         await site.Server.StopAsync();
         await using var attempt = new AllInOneProcess();
         attempt.Settings["ConnectionStrings__MongoDB"] = site.Settings["ConnectionStrings__MongoDB"];
@@ -85,7 +85,7 @@ public sealed class LostStoreTests
 
         await site.RestartAsync();
         await site.AdvanceAsync(NextCheck);
-        await Doctor.AssertSaysAsync(site, "storage.db is damaged", "lost-data.md");
+        await Doctor.AssertSaysAsync(site, "storage.db is damaged", GetRunbook(site));
 
         await site.Server.StopAsync();
         File.Delete(path);
@@ -194,7 +194,7 @@ public sealed class LostStoreTests
 
         await DestroyAsync(site, "recordings", "recordingChunks");
         await site.AdvanceAsync(NextCheck);
-        await Doctor.AssertSaysAsync(site, "are missing: 3", "lost-data.md");
+        await Doctor.AssertSaysAsync(site, "are missing: 3", GetRunbook(site));
         TestEnvironment.MarkDamaged(site.Folder);
         await origin.RunAsync(2, backup);
 
@@ -253,4 +253,6 @@ public sealed class LostStoreTests
         RandomAccess.Write(file, new byte[PageBytes], (page - 1) * PageBytes);
         RandomAccess.SetLength(file, 30_000 * PageBytes);
     }
+
+    private static string GetRunbook(TestSite site) => $"{site.Address}newsroom/help/runbooks/lost-data";
 }

@@ -6,7 +6,7 @@ namespace Broadsheet.Commands.Diagnosis;
 /// <summary>Says what uses the site's disk, and how long the rest will last.</summary>
 internal static class DiskReport
 {
-    public const string Remedy = "Make room or enlarge the disk. See DiskNearlyFull in docs/runbooks/machines.md.";
+    public const string Remedy = $"Make room or enlarge the disk. See {ManualUrl.FullDisk}";
 
     private const int NoticeDays = 7;
     private const int MaxParts = 5;

@@ -26,7 +26,10 @@ internal static class DoctorCommand
             async (site, parsed, cancellation) =>
             {
                 var facts = await FactsReader.ReadAsync(site, parsed.GetValue(backup), cancellation);
-                var troubles = TroubleFinder.FindTroubles(facts);
+                var troubles = TroubleFinder
+                    .FindTroubles(facts)
+                    .Select(trouble => CompleteLinks(trouble, facts))
+                    .ToList();
                 if (parsed.GetValue(GlobalOptions.Json))
                     Output.WriteJson(JsonSerializer.SerializeToNode(troubles, JsonDefaults.Options)!);
                 else if (troubles.Count == 0)
@@ -40,6 +43,14 @@ internal static class DoctorCommand
                 return troubles.Count == 0 ? 0 : 1;
             }
         );
+    }
+
+    // A terminal makes a link only of a whole URL. The one that was asked may be internal.
+    private static Trouble CompleteLinks(Trouble trouble, SiteFacts facts)
+    {
+        var site = facts.Status?.Address ?? facts.Address.ToString();
+        var manual = site.TrimEnd('/') + ManualUrl.Root;
+        return trouble with { Remedy = trouble.Remedy.Replace(ManualUrl.Root, manual, StringComparison.Ordinal) };
     }
 
     private static IEnumerable<string> ListNotes(SiteFacts facts)

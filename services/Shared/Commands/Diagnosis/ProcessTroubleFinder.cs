@@ -134,8 +134,7 @@ internal static class ProcessTroubleFinder
                 + "Otherwise run broadsheet address copy.",
             "disk" => DiskReport.Remedy,
             "stores" or "lost media" =>
-                "Keep your backups, and restore the data as docs/runbooks/lost-data.md describes.",
-
+                $"Keep your backups, and restore the data. The steps are at {ManualUrl.LostData}",
             "removals" => "Check that Storage and its bucket answer. Until then, the bucket may still have the files.",
             "audience hold" => "Stop the original site first, so that readers get nothing twice.",
             "releases" => "Check that ingestion and the broker run, that Storage reaches Services__Ingestion, and "

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Microsoft.Extensions.Logging;
 
@@ -51,10 +52,7 @@ internal sealed partial class FileStoreCheck(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            Level = LogLevel.Error,
-            Message = "{File} is damaged ({Reason}). See docs/runbooks/lost-data.md"
-        )]
+        [LoggerMessage(Level = LogLevel.Error, Message = "{File} is damaged ({Reason}). See " + ManualUrl.LostData)]
         public static partial void Damaged(ILogger logger, string file, string reason);
     }
 }
