@@ -68,7 +68,7 @@ run_checks() {
 
 check_modules() {
   announce "compiling the unit tests of each module"
-  run_check "Add the missing reference or file to its project in tests/Modules, as CONTRIBUTING.md describes." \
+  run_check "Add the missing reference or file to its project in tests/Modules, as tests/README.md describes." \
     dotnet build tests/Modules/All.proj -c "$configuration" -v quiet -p:CompileOnly=true
 }
 

@@ -20,7 +20,7 @@ install_debian_packages() {
   fi
   if wants endtoend browser && ! has ffmpeg; then packages+=(ffmpeg); fi
   if wants format && ! has shellcheck; then packages+=(shellcheck); fi
-  if wants packages && ! has jq; then packages+=(jq); fi
+  if wants endtoend packages && ! has jq; then packages+=(jq); fi
   [ ${#packages[@]} -gt 0 ] || return 0
   echo "Installing ${packages[*]}"
   [ $EUID = 0 ] || sudo=(sudo -n)

@@ -6,7 +6,7 @@ namespace Broadsheet.Search.Language;
 /// <summary>
 /// Gives a number the position of the word before it. Numbers are found like words, but tables of results or prices do
 /// not make a text longer for BM25, which ignores terms at a shared position. Measured on judged collections
-/// (docs/performance.md).
+/// (tests/bench/README.md).
 /// </summary>
 internal sealed class NumberPositionFilter : TokenFilter
 {

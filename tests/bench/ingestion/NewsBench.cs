@@ -17,7 +17,7 @@ namespace Broadsheet.Bench.Ingestion;
 /// </summary>
 internal static class NewsBench
 {
-    // A short line, such as a table's title, can be read as the date. docs/performance.md lists this limit.
+    // A short line, such as a table's title, can be read as the date. tests/bench/README.md lists this limit.
     private const int KnownLossesInSavedReuters = 8;
 
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
