@@ -30,7 +30,7 @@ internal sealed record WebhookArticle
     /// <summary>Time of the article's last change.</summary>
     public required DateTimeOffset Updated { get; init; }
 
-    /// <summary>Note for readers on this version: a correction, or the reason of a kill.</summary>
+    /// <summary>Note for readers on this version: a correction, or a kill's public note, never its reason.</summary>
     public string? Note { get; init; }
 
     /// <summary>True if a note retracts the article; otherwise absent.</summary>

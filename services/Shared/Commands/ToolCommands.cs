@@ -13,6 +13,17 @@ public static class ToolCommands
     /// <summary>The command that runs the site.</summary>
     public const string Serve = "serve";
 
+    /// <summary>The help of <see cref="Serve"/>, whose options the server reads itself.</summary>
+    public const string ServeHelp = """
+        broadsheet serve [options]: runs the whole site in this process
+          --urls URL      URL to listen on, by default http://localhost:8080
+          --Data FOLDER   data folder, by default ./data
+          --theme FOLDER  show the theme in this folder, with each saved change
+          --samples       load the sample articles at the first start
+          --no-samples    do not load them; without a command the site runs too, and loads them by default
+          --Site:Address=URL   the public URL, if it differs from the one above
+        """;
+
     /// <summary>The names of the commands, with <c>serve</c>.</summary>
     public static IReadOnlyList<string> ListNames() => [.. CreateRoot().Subcommands.Select(command => command.Name)];
 

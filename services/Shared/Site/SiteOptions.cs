@@ -41,7 +41,7 @@ public sealed partial class SiteOptions : IValidatableObject
     /// <summary>Confirms a move in advance. It counts only while it is the same URL as <c>Address</c>.</summary>
     public string? MovedTo { get; set; }
 
-    /// <summary>URLs that the site had before release 0.6. Its data remembers later ones.</summary>
+    /// <summary>Former URLs of the site that its data does not remember, or that you have had it forget.</summary>
     public IList<string> FormerAddresses { get; } = [];
 
     /// <summary>

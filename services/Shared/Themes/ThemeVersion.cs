@@ -14,7 +14,7 @@ public sealed record ThemeVersion(string Id, ThemeManifest Manifest, IReadOnlyDi
     /// <summary>The checker's doubts, one sentence each.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>The effects of those doubts on a site, with codes; absent if release 0.6 or earlier checked it.</summary>
+    /// <summary>The effects of those doubts on a site, with codes; absent if an earlier release checked it.</summary>
     public IReadOnlyList<Finding>? Effects { get; init; }
 
     /// <summary>In the API's list: whether readers see this version.</summary>

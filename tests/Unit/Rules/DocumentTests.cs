@@ -3,36 +3,9 @@ using Xunit;
 
 namespace Broadsheet.Tests.Unit.Rules;
 
-/// <summary>Rules for the documents.</summary>
+/// <summary>Rules for the contributors' documents. Those for all documents are in <c>tests/Unit/Manual</c>.</summary>
 public sealed partial class DocumentTests
 {
-    private static readonly string[] Folders = ["docs", "services", "gateway"];
-
-    private static readonly IReadOnlyList<string> Documents =
-    [
-        .. Directory
-            .EnumerateFiles(ProjectReferenceTests.RepositoryRoot, "*.md")
-            .Concat(
-                Folders
-                    .SelectMany(folder => ListFiles(new(Path.Combine(ProjectReferenceTests.RepositoryRoot, folder))))
-                    .Where(path => Path.GetExtension(path) == ".md")
-            ),
-    ];
-
-    [Fact]
-    public void Links_between_documents_lead_to_existing_files_and_headings()
-    {
-        var broken =
-            from document in Documents
-            from link in Link().Matches(File.ReadAllText(document))
-            let target = link.Groups["target"].Value
-            let path = target.Length == 0 ? document : Path.Combine(Path.GetDirectoryName(document)!, target)
-            let heading = link.Groups["heading"].Value
-            where !Path.Exists(path) || (heading.Length > 0 && !FindHeadings(path).Contains(heading))
-            select $"{Path.GetRelativePath(ProjectReferenceTests.RepositoryRoot, document)}: {link.Value}";
-        Assert.Empty(broken);
-    }
-
     [Fact]
     public void The_way_of_an_article_names_existing_files()
     {
@@ -49,14 +22,6 @@ public sealed partial class DocumentTests
             )
         );
     }
-
-    // Without the output of builds and tests.
-    private static IEnumerable<string> ListFiles(DirectoryInfo folder) =>
-        folder
-            .EnumerateDirectories()
-            .Where(inner => inner.Name is not (".git" or "bin" or "obj" or "out" or "node_modules" or "data"))
-            .SelectMany(ListFiles)
-            .Concat(folder.EnumerateFiles().Select(file => file.FullName));
 
     [Fact]
     public void The_index_lists_every_decision_with_its_status_and_date()
@@ -77,20 +42,9 @@ public sealed partial class DocumentTests
         });
     }
 
-    private static IEnumerable<string> FindHeadings(string path) =>
-        File.ReadLines(path)
-            .Where(line => line.StartsWith('#'))
-            .Select(line => NotInAnchor().Replace(line.TrimStart('#').Trim().ToLowerInvariant(), "").Replace(' ', '-'));
-
-    [GeneratedRegex(@"\]\((?!https?:|mailto:)(?<target>[^)#\s]*)(?:#(?<heading>[^)]*))?\)")]
-    private static partial Regex Link();
-
     [GeneratedRegex(@"`(?<path>[\w/]+/[\w/]+\.cs)`")]
     private static partial Regex CodeFile();
 
     [GeneratedRegex(@"^Status: .+\. Date: (?<date>\d{4}-\d\d-\d\d)\.$", RegexOptions.Multiline)]
     private static partial Regex Status();
-
-    [GeneratedRegex(@"[^\w\- ]")]
-    private static partial Regex NotInAnchor();
 }

@@ -5,7 +5,7 @@ namespace Broadsheet.Tests.Unit.Rules;
 /// <summary>The projects of <c>tests/run --module</c>. The part <c>modules</c> checks that they compile.</summary>
 public sealed class ModuleProjectTests
 {
-    private static readonly string[] FoldersOfNoModule = ["Deploy", "Rules"];
+    private static readonly string[] FoldersOfNoModule = ["Deploy", "Manual", "Rules"];
 
     [Fact]
     public void Every_folder_of_unit_tests_belongs_to_a_project_in_tests_Modules()

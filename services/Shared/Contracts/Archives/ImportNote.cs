@@ -16,7 +16,7 @@ public sealed record ImportNote(string Kind, string? Title, string Text)
     public ImportNote(string kind, string? title, Finding finding)
         : this(kind, title, finding.ToString()) => Finding = finding;
 
-    /// <summary>The text with its codes; absent in a report of release 0.6 or earlier.</summary>
+    /// <summary>The text with its codes; absent in the reports of earlier releases.</summary>
     public Finding? Finding { get; init; }
 
     /// <summary>A text is not public in the export, but readers of this site get it.</summary>

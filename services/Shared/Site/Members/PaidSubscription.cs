@@ -23,7 +23,7 @@ public sealed record PaidSubscription(
     // News of a renewal may be late, and nobody who has paid should be locked out meanwhile.
     private static readonly TimeSpan Grace = TimeSpan.FromDays(7);
 
-    /// <summary>Id of its customer at Stripe; absent if release 0.4 read it last.</summary>
+    /// <summary>Id of its customer at Stripe; absent until it is read again after an upgrade.</summary>
     public string? Customer { get; init; }
 
     /// <summary>Whether tax comes on top of its price, and of any plan that it changes to.</summary>
