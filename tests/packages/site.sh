@@ -39,4 +39,11 @@ expect_article() {
   # The first readers get WebP, until the AVIF is made.
   eventually "$rendition is an AVIF picture" is_avif "$rendition"
   get "$site/newsroom" -o /dev/null
+  expect_help
+}
+
+expect_help() {
+  has_text '/newsroom/help?q=restore+a+backup' '/newsroom/help/deployment/restore' || fail "the help finds nothing"
+  has_text /newsroom/help/editors/newsroom /newsroom/help/images/desk.png || fail "the help lacks a page"
+  get "$site/newsroom/help/images/desk.png" -o /dev/null
 }
