@@ -2,15 +2,13 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
-using Broadsheet.Tests.Unit;
 using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
 
 /// <summary>The desk reads, changes, plans and compares articles by API.</summary>
-public abstract partial class ArticleDeskTests(TestSite site)
+public abstract class ArticleDeskTests(TestSite site)
 {
     private readonly string guid = "desk-" + Guid.NewGuid();
 
@@ -151,39 +149,4 @@ public abstract partial class ArticleDeskTests(TestSite site)
         await site.AdvancePastAsync(time);
         Assert.Contains("Bridge open again", await site.GetArticlePageAsync(id));
     }
-
-    [Fact, Trait("level", "all")]
-    public async Task Each_request_of_the_documentation_works_as_it_stands()
-    {
-        InstalledProgram.Require("curl");
-        var page = await File.ReadAllTextAsync(Path.Combine(TestEnvironment.Root, "docs/api/articles.md"));
-        var home = Directory.CreateTempSubdirectory("broadsheet-docs-").FullName;
-        // The page names the default address; this sends its requests to the site under test.
-        await File.WriteAllTextAsync(
-            Path.Combine(home, ".curlrc"),
-            $"""
-            connect-to = "localhost:8080:{site.Address.Host}:{site.Address.Port}"
-            header = "Host: {site.Address.Authority}"
-            fail-with-body
-            show-error
-            """
-        );
-        var script = string.Join('\n', Block().Matches(page).Select(block => block.Groups[1].Value));
-        using var shell = Process.Start(
-            new ProcessStartInfo("bash", ["-c", "set -euxo pipefail\n" + script])
-            {
-                WorkingDirectory = TestEnvironment.Root,
-                RedirectStandardError = true,
-                RedirectStandardOutput = true,
-                Environment = { ["KEY"] = site.Key, ["CURL_HOME"] = home },
-            }
-        )!;
-        var (output, error) = (shell.StandardOutput.ReadToEndAsync(), shell.StandardError.ReadToEndAsync());
-        await shell.WaitForExitAsync().WaitAsync(TestSite.DefaultTimeout);
-        Directory.Delete(home, recursive: true);
-        Assert.True(shell.ExitCode == 0, $"{await error}\n{await output}");
-    }
-
-    [GeneratedRegex("```sh\n(.*?)```", RegexOptions.Singleline)]
-    private static partial Regex Block();
 }

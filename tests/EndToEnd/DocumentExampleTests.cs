@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.Unit;
@@ -8,31 +7,10 @@ using Xunit;
 
 namespace Broadsheet.Tests.EndToEnd;
 
-/// <summary>The shell examples of the documents work as they are printed.</summary>
+/// <summary>The shell examples of the README and the API's guides work as they are printed, from top to bottom.</summary>
 [Trait("level", "all")]
 public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFixture<OneProcessSite>
 {
-    // Runs in front of the examples. Sends requests to the site under test, puts the last id in the place of ID and the
-    // address of a feed in the place of gazette.example, and stops at the first response that is an error. Exit code 28
-    // is the end of an example with --max-time.
-    private const string Prelude = """
-        set -euo pipefail
-        curl() {
-          local arguments=() argument status
-          for argument; do
-            argument=${argument//https:\/\/gazette.example/gazette.example}
-            argument=${argument//gazette.example/$GAZETTE}
-            argument=${argument//localhost:8080/127.0.0.1:$PORT}
-            arguments+=("${argument//\/ID//$(cat last-id 2>/dev/null || true)}")
-          done
-          status=$(command curl -sS -o answer -w '%{http_code}' "${arguments[@]}") || [ $? = 28 ]
-          echo "$status ${arguments[*]:0:3}"
-          if [ "$status" -ge 400 ]; then cat answer; exit 1; fi
-          if grep -qE '"id": ?"' answer; then grep -oE '"id": ?"[^"]+' answer | head -1 | sed 's/.*"//' >last-id; fi
-        }
-
-        """;
-
     private const string AgencyMessage = """
         <nitf><head><docdata><doc-id id-string="example-1"/></docdata></head><body>
         <body.head><hedline><hl1>Harbour reopens</hl1></hedline></body.head>
@@ -45,97 +23,83 @@ public sealed partial class DocumentExampleTests(OneProcessSite site) : IClassFi
         </channel></rss>
         """;
 
+    public static TheoryData<string> Documents =>
+        [
+            .. Directory
+                .EnumerateFiles(Path.Combine(TestEnvironment.Root, "docs/api"))
+                .Select(path => Path.GetRelativePath(TestEnvironment.Root, path))
+                .Append("README.md")
+                .Where(document => ReadExamples(document).Length > 0)
+                .Order(),
+        ];
+
     [Theory]
-    [InlineData("README.md", 3)]
-    [InlineData("docs/api/examples.md", 10)]
-    [InlineData("docs/api/media.md", 5)]
-    [InlineData("docs/api/drafts.md", 3)]
-    [InlineData("docs/api/comments.md", 2)]
-    [InlineData("docs/api/read-counts.md", 1)]
-    [InlineData("docs/api/site-settings.md", 2)]
-    [InlineData("docs/api/redirects-and-pages.md", 11)]
-    [InlineData("docs/api/sources.md", 4)]
-    public async Task Every_curl_example_of_a_document_succeeds(string document, int minimum)
+    [MemberData(nameof(Documents))]
+    public async Task Every_example_of_a_document_succeeds(string document)
     {
         InstalledProgram.Require("curl");
-        await using var gazette = await LocalWebServer.StartAsync(context =>
+        InstalledProgram.Require("jq");
+        // Stands in for the examples' feed and webhook.
+        await using var partner = await LocalWebServer.StartAsync(context =>
         {
             context.Response.ContentType = "application/rss+xml";
             return context.Response.WriteAsync(Feed);
         });
-        var folder = TestEnvironment.CreateFolder("document-examples");
-        await WriteFileAsync(folder, "deploy/AllInOne/data/api-key", site.Key + "\n");
-        await WriteFileAsync(folder, "message.xml", AgencyMessage);
-        await WriteFileAsync(
-            folder,
-            "saved-page.txt",
-            "Ferry runs again\nBy Mara Velde\nMay 4, 2026\n\n"
-                + string.Join(
-                    "\n\n",
-                    Enumerable
-                        .Range(1, 8)
-                        .Select(day => $"On day {day} the ferry between the two banks of the Selm ran {day * 3} times.")
-                )
-        );
-        await WriteFileAsync(
-            folder,
-            "feeds.opml",
-            "<opml version=\"2.0\"><body><outline text=\"Bell\" xmlUrl=\"https://bell.example/feed\"/></body></opml>"
-        );
-        // For documents whose examples need an existing article.
-        await WriteFileAsync(
-            folder,
-            "last-id",
-            await site.PostArticleAsync(
-                new
-                {
-                    guid = "documents",
-                    headline = "Documents",
-                    language = "en",
-                    body = "<p>Words.</p>",
-                }
-            )
-        );
-        Directory.CreateDirectory(Path.Combine(folder, "docs/images"));
-        File.Copy(
-            Path.Combine(TestEnvironment.Root, "docs/images/home.png"),
-            Path.Combine(folder, "docs/images/home.png")
-        );
+        var script = ExampleHost().Replace(ReadExamples(document), $"http://127.0.0.1:{partner.Port}");
+        var folder = await CreateFolderAsync();
 
-        var examples = ShellBlock()
-            .Matches(await File.ReadAllTextAsync(Path.Combine(TestEnvironment.Root, document)))
-            .Select(block => block.Groups[1].Value)
-            // The command line has tests of its own.
-            .Where(block => !block.StartsWith("./broadsheet", StringComparison.Ordinal));
-        var script = Prelude + string.Join('\n', examples);
         using var shell = Process.Start(
-            new ProcessStartInfo("bash", ["-c", script])
+            new ProcessStartInfo("bash", ["-c", "set -euxo pipefail\n" + script])
             {
                 WorkingDirectory = folder,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-                Environment =
-                {
-                    ["PORT"] = site.Address.Port.ToString(CultureInfo.InvariantCulture),
-                    ["KEY"] = site.Key,
-                    ["GAZETTE"] = string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{gazette.Port}"),
-                },
+                Environment = { ["KEY"] = site.Key, ["CURL_HOME"] = folder },
             }
         )!;
-        var errors = shell.StandardError.ReadToEndAsync();
-        var output = await shell.StandardOutput.ReadToEndAsync().WaitAsync(TestSite.DefaultTimeout);
-        await shell.WaitForExitAsync();
-        Assert.True(shell.ExitCode == 0, $"An example of {document} failed:\n{output}\n{await errors}");
-        Assert.True(output.Split('\n').Length > minimum, $"Only these examples of {document} ran:\n{output}");
+        var output = shell.StandardOutput.ReadToEndAsync();
+        var trace = shell.StandardError.ReadToEndAsync();
+        await shell.WaitForExitAsync().WaitAsync(TestSite.DefaultTimeout);
+
+        Assert.True(shell.ExitCode == 0, $"An example of {document} failed:\n{await trace}\n{await output}");
+        Assert.Contains("+ curl ", await trace);
     }
 
-    private static async Task WriteFileAsync(string folder, string name, string content)
+    private static string ReadExamples(string document)
     {
-        var path = Path.Combine(folder, name);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        await File.WriteAllTextAsync(path, content);
+        var blocks = ShellBlock().Matches(File.ReadAllText(Path.Combine(TestEnvironment.Root, document)));
+        return string.Join('\n', blocks.Select(block => block.Groups[1].Value));
+    }
+
+    private async Task<string> CreateFolderAsync()
+    {
+        var folder = TestEnvironment.CreateFolder("document-examples");
+        var files = new Dictionary<string, string>
+        {
+            // The examples name the default URL. This sends them to the site under test.
+            [".curlrc"] = $"""
+                connect-to = "localhost:8080:{site.Address.Host}:{site.Address.Port}"
+                header = "Host: {site.Address.Authority}"
+                fail-with-body
+                show-error
+                """,
+            ["deploy/AllInOne/data/api-key"] = site.Key,
+            ["message.xml"] = AgencyMessage,
+            ["agenda.pdf"] = "%PDF-1.4\n%%EOF",
+        };
+        foreach (var (name, content) in files)
+        {
+            var path = Path.Combine(folder, name);
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            await File.WriteAllTextAsync(path, content);
+        }
+        File.Copy(Path.Combine(TestEnvironment.Root, "docs/images/home.png"), Path.Combine(folder, "photo.png"), true);
+        return folder;
     }
 
     [GeneratedRegex(@"^```sh\n(.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex ShellBlock();
+
+    [GeneratedRegex(@"https://\w+\.example")]
+    private static partial Regex ExampleHost();
 }

@@ -112,6 +112,26 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
     }
 
     [Fact]
+    public async Task A_merged_author_keeps_their_own_details_and_gains_those_that_they_lack()
+    {
+        await SendAsync(
+            "POST /api/site/authors",
+            new
+            {
+                name = "A" + run,
+                role = "Guest",
+                description = "Sails.",
+            }
+        );
+        await SendAsync("POST /api/site/authors", new { name = "B" + run, role = "Editor" });
+
+        await SendAsync($"POST /api/site/authors/a{run}/merge", new { into = "B" + run });
+
+        var author = await SendAsync($"GET /api/site/authors/b{run}");
+        Assert.Equal(("Editor", "Sails."), (author["role"], author["description"]));
+    }
+
+    [Fact]
     public async Task A_hidden_topic_is_in_no_page_or_feed_until_it_is_shown_again()
     {
         var story = await PublishAsync(new { section = "S" + run, topics = new[] { "Secret" + run, "Open" + run } });
