@@ -88,6 +88,7 @@ internal static class ManualReader
         element switch
         {
             CodeBlock code => code.Lines.ToString(),
+            TableRow { IsHeader: true } => "",
             TableRow row => string.Join(" · ", row.Select(ReadText).Where(cell => cell.Length > 0)),
             ContainerBlock blocks => string.Join(' ', blocks.Select(ReadText)),
             LeafBlock { Inline: { } inlines } => ReadText(inlines),
