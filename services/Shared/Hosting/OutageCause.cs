@@ -13,8 +13,8 @@ namespace Broadsheet.Hosting;
 /// <param name="Matches">Whether an exception, its inner exceptions included, was caused by an outage.</param>
 public sealed record OutageCause(Func<Exception, bool> Matches)
 {
-    /// <summary>Whether a message that failed with this exception may succeed later without a change.</summary>
-    internal static bool IsOutage(Exception exception, IServiceProvider services) =>
+    /// <summary>Whether work that failed with this exception may succeed later without a change.</summary>
+    public static bool IsOutage(Exception exception, IServiceProvider services) =>
         IsNetworkOutage(exception) || services.GetServices<OutageCause>().Any(cause => cause.Matches(exception));
 
     private static bool IsNetworkOutage(Exception? exception) =>

@@ -19,6 +19,7 @@ public sealed class NewsroomDatabaseOutageTests
         await site["mongodb"].KillAsync();
 
         Assert.Contains("antworten nicht", await ReadAsync(owner.Http.GetAsync("/newsroom")));
+        Assert.Contains("DatabaseUnreachable", await owner.GetPageAsync("/newsroom/help/runbooks/machines"));
         var kept = await ReadAsync(owner.PostFormAsync("/newsroom/redirects", redirect));
         Assert.Equal(redirect, RetryForm.ReadFields(kept));
         var signIn = await ReadAsync(

@@ -28,11 +28,11 @@ internal sealed class SessionManager(
         SessionStore.CreateCookieOptions(context.Request, "/newsroom", maxAge);
 
     /// <summary>Sets the features Actor, Person and Session, if the request has a valid session.</summary>
-    public async Task AuthenticateAsync()
+    public async Task AuthenticateAsync(CancellationToken cancellation)
     {
         if (
-            await store.ResumeAsync(context.Request.Cookies[Cookie], context.RequestAborted) is not { } session
-            || await people.FindAsync(session.PersonId, context.RequestAborted) is not { } person
+            await store.ResumeAsync(context.Request.Cookies[Cookie], cancellation) is not { } session
+            || await people.FindAsync(session.PersonId, cancellation) is not { } person
             || !IsValid(session, person)
         )
             return;

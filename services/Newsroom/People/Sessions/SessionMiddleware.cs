@@ -1,13 +1,34 @@
+using Broadsheet.Contracts;
+using Broadsheet.Hosting;
+
 namespace Broadsheet.Newsroom.People.Sessions;
 
 /// <summary>Finds the person of a request below <c>/newsroom</c>. The cookie counts nowhere else.</summary>
 internal sealed class SessionMiddleware(RequestDelegate next)
 {
+    private static readonly TimeSpan HelpTimeout = TimeSpan.FromSeconds(2);
+
     public async Task InvokeAsync(HttpContext context, SessionManager sessions)
     {
         var path = context.Request.Path;
-        if (path.StartsWithSegments("/newsroom") && !path.StartsWithSegments("/newsroom/assets"))
-            await sessions.AuthenticateAsync();
+        if (path.StartsWithSegments(ManualUrl.Root))
+            await TryAuthenticateAsync(context, sessions);
+        else if (path.StartsWithSegments("/newsroom") && !path.StartsWithSegments("/newsroom/assets"))
+            await sessions.AuthenticateAsync(context.RequestAborted);
         await next(context);
+    }
+
+    private static async Task TryAuthenticateAsync(HttpContext context, SessionManager sessions)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
+        timeout.CancelAfter(HelpTimeout);
+        try
+        {
+            await sessions.AuthenticateAsync(timeout.Token);
+        }
+        catch (Exception exception) when (OutageCause.IsOutage(exception, context.RequestServices))
+        {
+            // The help has the runbook for this outage, and serves it as it does to those who are signed out.
+        }
     }
 }
