@@ -1,13 +1,11 @@
 using Broadsheet.Contracts;
 using Lucene.Net.Analysis;
-using Lucene.Net.Analysis.En;
 using Lucene.Net.Analysis.TokenAttributes;
 using Lucene.Net.Documents;
 using Lucene.Net.Index;
 using Lucene.Net.Search;
 using Lucene.Net.Search.Similarities;
 using Lucene.Net.Store;
-using Lucene.Net.Util;
 
 namespace Broadsheet.Newsroom.Help;
 
@@ -19,7 +17,6 @@ internal sealed class HelpSearch : IDisposable
 {
     public const int MaxLength = 200;
 
-    private const LuceneVersion Version = LuceneVersion.LUCENE_48;
     private const int MaxHits = 20;
     private const int ExcerptLength = 280;
 
@@ -33,7 +30,8 @@ internal sealed class HelpSearch : IDisposable
         ("text", 1f, section => string.Join('\n', section.Passages.Prepend(section.Heading))),
     ];
 
-    private readonly EnglishAnalyzer analyzer = new(Version);
+    private readonly HelpAnalyzer textAnalyzer = new(isForQueries: false);
+    private readonly HelpAnalyzer queryAnalyzer = new(isForQueries: true);
     private readonly RAMDirectory directory = new();
     private readonly Lazy<Index> index;
 
@@ -42,7 +40,7 @@ internal sealed class HelpSearch : IDisposable
     /// <summary>The sections that fit a few words or a whole question, the best first.</summary>
     public List<HelpHit> Find(string query)
     {
-        var terms = Analyze(query[..Math.Min(query.Length, MaxLength)]);
+        var terms = Analyze(queryAnalyzer, query[..Math.Min(query.Length, MaxLength)]);
         var anyTerm = new BooleanQuery();
         foreach (var term in terms)
         foreach (var field in Fields)
@@ -62,20 +60,21 @@ internal sealed class HelpSearch : IDisposable
 
     public void Dispose()
     {
-        analyzer.Dispose();
+        textAnalyzer.Dispose();
+        queryAnalyzer.Dispose();
         directory.Dispose();
     }
 
     private string ChooseExcerpt(ManualSection section, HashSet<string> terms)
     {
-        var passage = section.Passages.MaxBy(passage => Analyze(passage).Count(terms.Contains))!;
+        var passage = section.Passages.MaxBy(passage => Analyze(textAnalyzer, passage).Count(terms.Contains))!;
         if (passage.Length <= ExcerptLength)
             return passage;
         var lastSpace = passage.LastIndexOf(' ', ExcerptLength);
         return passage[..(lastSpace > 0 ? lastSpace : ExcerptLength)] + " …";
     }
 
-    private HashSet<string> Analyze(string text)
+    private static HashSet<string> Analyze(Analyzer analyzer, string text)
     {
         using var tokens = analyzer.GetTokenStream("text", text);
         var term = tokens.AddAttribute<ICharTermAttribute>();
@@ -99,7 +98,7 @@ internal sealed class HelpSearch : IDisposable
             select new Entry(section, page.IsGuide ? 1 : ReferenceWeight),
         ];
         // Without merges, the number of a document is its place in the list.
-        var options = new IndexWriterConfig(Version, analyzer)
+        var options = new IndexWriterConfig(HelpAnalyzer.Version, textAnalyzer)
         {
             Similarity = new BM25Similarity(),
             MergePolicy = NoMergePolicy.COMPOUND_FILES,

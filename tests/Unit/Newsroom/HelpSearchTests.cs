@@ -14,6 +14,17 @@ public sealed class HelpSearchTests : IDisposable
     [InlineData("schedule an article", "/editors/publishing")]
     [InlineData("Cdn__PurgesPerMinute", "/settings")]
     [InlineData("DiskFull", "/runbooks/machines")]
+    [InlineData("--allow-loss", "/reference/commands")]
+    [InlineData("--generation", "/deployment/restore")]
+    [InlineData("DkimKey", "/deployment/mail")]
+    [InlineData("Mail:DkimKey", "/deployment/mail")]
+    [InlineData("NewsroomAddress", "/deployment/https")]
+    [InlineData("log in", "/administrators/people-and-sign-in")]
+    [InlineData("audit log", "/administrators/people-and-sign-in")]
+    [InlineData("ssl", "/deployment/https")]
+    [InlineData("favicon", "/administrators/site-settings")]
+    [InlineData("rollback", "/upgrading")]
+    [InlineData("Docker image", "/deployment/compose")]
     public void A_question_finds_its_page_among_the_first_results(string question, string page) =>
         Assert.Contains(
             "/newsroom/help" + page,
