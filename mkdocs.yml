@@ -1,5 +1,5 @@
 # Builds the manual as a website, into the folder site:
-#   pip install mkdocs==1.6.1 mkdocs-material==9.6.22
+#   pip install mkdocs==1.6.1 mkdocs-material==9.7.1
 #   mkdocs build    (or mkdocs serve, for a preview)
 site_name: Broadsheet
 strict: true
@@ -13,6 +13,8 @@ markdown_extensions:
   - toc: { permalink: true }
 validation:
   anchors: warn
+  # The API's pages, the upgrade notes and the runbooks are reached through their indexes.
+  nav: { omitted_files: ignore }
 exclude_docs: |
   /decisions/
   /internals/

@@ -45,7 +45,7 @@ internal static class NewsroomRoutes
             policy = policy.Replace("img-src 'self'", "img-src 'self' data:", StringComparison.Ordinal);
         policy = IsMail(path) ? BuildMailPolicy(context) : SecurityHeaders.AllowOwnFrames(policy, IsPreview(path));
         context.Features.Set(new PageSecurityPolicy(policy));
-        if (path.StartsWithSegments(NewsroomRequests.Prefix + "/assets"))
+        if (path.StartsWithSegments(NewsroomRequests.Prefix + "/assets") || path.StartsWithSegments(ManualUrl.Pictures))
             return ValueTask.CompletedTask;
         // A preview is written by Rendering, whose headers are meant for a published page.
         headers.CacheControl = "no-store";

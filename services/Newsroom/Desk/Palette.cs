@@ -52,20 +52,23 @@ internal sealed class Palette(
             entries.AddRange(matches.ExceptBy([.. entries.Select(entry => entry.Url)], entry => entry.Url));
         }
         var groups = words.Length > 1 ? await lists.ListAsync(query, cancellation) : [];
+        var stories = groups
+            .SelectMany(group => group.Rows.Take(RowsPerView))
+            .Concat(words.Length > 1 ? await FindNewestAsync(words) : [])
+            .DistinctBy(row => row.Url)
+            .Select(row => new PaletteEntry(
+                row.Headline is "" ? text["desk.untitled"] : row.Headline,
+                text["desk.state." + row.State],
+                row.Url
+            ));
+        // Stories come before the help, but an exact heading beats a story that has the words only in its text.
         entries.AddRange(
-            groups
-                .SelectMany(group => group.Rows.Take(RowsPerView))
-                .Concat(words.Length > 1 ? await FindNewestAsync(words) : [])
-                .DistinctBy(row => row.Url)
-                .OrderByDescending(row => row.Headline.Contains(words, StringComparison.OrdinalIgnoreCase))
-                .Select(row => new PaletteEntry(
-                    row.Headline is "" ? text["desk.untitled"] : row.Headline,
-                    text["desk.state." + row.State],
-                    row.Url
-                ))
+            stories
+                .Concat(words.Length > 1 ? FindHelp(words) : [])
+                .OrderByDescending(entry => entry.Label.Contains(words, StringComparison.OrdinalIgnoreCase))
         );
         if (words.Length > 1)
-            entries.AddRange(FindHelp(words));
+            entries.Add(new(text["help.search"], text["nav.help"], ManualUrl.Root + QueryString.Create("q", words)));
         if (words.Length > 0)
             entries.Add(new(text["palette.all", words], text["nav.all"], query.ToUrl()));
         var notice = groups.Select(group => group.Notice).FirstOrDefault(notice => notice is not null);

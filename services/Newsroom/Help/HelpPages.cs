@@ -9,7 +9,7 @@ namespace Broadsheet.Newsroom.Help;
 /// Serves the manual. It needs no sign-in: it has nothing of the site, and people come to it when they cannot sign in,
 /// or from an alert.
 /// </summary>
-internal sealed class HelpPages(HelpSearch search, FormerSection formerSection, HttpContext context, UiText text)
+internal sealed class HelpPages(HelpSearch search, FormerSection formerSection, HttpContext context)
 {
     public static void Map(RouteGroupBuilder pages)
     {
@@ -26,8 +26,17 @@ internal sealed class HelpPages(HelpSearch search, FormerSection formerSection, 
         if (context.Features.Get<Actor>() is null && await formerSection.FindAsync(context.Request) is { } moved)
             return Results.Redirect(moved);
         var page = EmbeddedManual.Find($"{ManualUrl.Root}/{path}".TrimEnd('/'));
-        if (page is null)
-            return PageResults.Error(new Problem(text["error.notFound"], StatusCodes.Status404NotFound));
-        return PageResults.Render<HelpPage>(new { page });
+        if (page is not null)
+            return PageResults.Render<HelpPage>(new { page });
+        var words = Path.ChangeExtension(path, null)!.Replace('/', ' ').Trim();
+        return PageResults.Render<HelpResultsPage>(
+            new
+            {
+                words,
+                Hits = search.Find(words),
+                IsMissingPage = true,
+            },
+            StatusCodes.Status404NotFound
+        );
     }
 }

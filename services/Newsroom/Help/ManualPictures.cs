@@ -15,7 +15,7 @@ internal static class ManualPictures
         .ToFrozenDictionary(file => file.Name, file => Convert.ToHexStringLower(SHA256.HashData(file.Content), 0, 6));
 
     /// <summary>The URL of a picture, which changes with its content.</summary>
-    public static string GetUrl(string name) => $"{ManualUrl.Root}/images/{name}?v={Hashes.GetValueOrDefault(name)}";
+    public static string GetUrl(string name) => $"{ManualUrl.Pictures}/{name}?v={Hashes.GetValueOrDefault(name)}";
 
     public static IResult Serve(string name, string? v, HttpContext context)
     {

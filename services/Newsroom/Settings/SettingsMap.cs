@@ -22,7 +22,7 @@ internal static class SettingsMap
         Declare(NavigationPlace.Publication, "identity", "administrators/site-settings"),
         Declare(NavigationPlace.Publication, "design", "administrators/site-settings#choose-a-theme"),
         Declare(NavigationPlace.Publication, "fonts", "administrators/site-settings#use-your-own-fonts"),
-        Declare(NavigationPlace.Publication, "navigation", "administrators/site-settings"),
+        Declare(NavigationPlace.Publication, "navigation", "administrators/site-settings#change-the-menu-and-footer"),
         Declare(NavigationPlace.Publication, "languages", "administrators/languages"),
         new(
             NavigationPlace.Publication,

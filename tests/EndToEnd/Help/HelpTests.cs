@@ -48,6 +48,26 @@ public sealed class HelpTests(OneProcessSite site)
     }
 
     [Fact]
+    public async Task A_wrong_url_offers_the_pages_with_its_words()
+    {
+        using var response = await site.Reader.GetAsync("/newsroom/help/restore.md");
+
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Contains("/newsroom/help/deployment/restore#", await response.Content.ReadAsStringAsync());
+    }
+
+    [Fact]
+    public async Task Browsers_keep_a_picture_but_no_page()
+    {
+        using var page = await site.Reader.GetAsync("/newsroom/help/get-started/tutorial");
+        var url = Regex.Match(await page.Content.ReadAsStringAsync(), "/newsroom/help/images/[^\"]+").Value;
+        using var picture = await site.Reader.GetAsync(url);
+
+        Assert.True(page.Headers.CacheControl!.NoStore);
+        Assert.True(picture.Headers.CacheControl!.Public);
+    }
+
+    [Fact]
     public async Task The_words_of_a_search_stay_text()
     {
         var page = await site.Reader.GetStringAsync(
@@ -66,5 +86,6 @@ public sealed class HelpTests(OneProcessSite site)
         var entries = (await writer.GetJsonAsync("/newsroom/api/palette?q=chart+dra"))["entries"]!.AsArray();
 
         Assert.Contains("/newsroom/help/editors/writing#draw-a-chart", entries.Select(entry => (string?)entry!["url"]));
+        Assert.Contains("/newsroom/help?q=chart%20dra", entries.Select(entry => (string?)entry!["url"]));
     }
 }

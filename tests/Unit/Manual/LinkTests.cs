@@ -78,6 +78,9 @@ public sealed partial class LinkTests
     [Theory]
     [InlineData(ManualUrl.LostData)]
     [InlineData(ManualUrl.FullDisk)]
+    [InlineData(ManualUrl.ServiceDown)]
+    [InlineData(ManualUrl.BrokerDown)]
+    [InlineData(ManualUrl.OldReadModel)]
     public void A_message_leads_to_a_section_of_the_help(string url) =>
         Assert.Contains(url, EmbeddedManual.Pages.SelectMany(page => page.Sections).Select(section => section.Url));
 

@@ -53,7 +53,10 @@ internal static class ProcessTroubleFinder
         if (state.Status == "unreachable")
             yield return (
                 "down " + state.Name,
-                new($"The service {name} does not answer.", $"Start it, or correct the setting Services__{name}.")
+                new(
+                    $"The service {name} does not answer.",
+                    $"Start it, or correct the setting Services__{name}. See {ManualUrl.ServiceDown}"
+                )
             );
         if (state.Status == "silent")
             yield return (
@@ -150,6 +153,7 @@ internal static class ProcessTroubleFinder
         new(
             $"{name} has no working connection to the message broker.",
             "Start RabbitMQ, and check ConnectionStrings__RabbitMQ. If it runs, look for a memory or disk alarm with "
-                + "rabbitmq-diagnostics alarms. Articles are accepted meanwhile and follow later."
+                + "rabbitmq-diagnostics alarms. Articles are accepted meanwhile and follow later. "
+                + $"See {ManualUrl.BrokerDown}"
         );
 }
