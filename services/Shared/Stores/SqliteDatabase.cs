@@ -84,8 +84,8 @@ public sealed partial class SqliteDatabase : IDisposable
         {
             throw new StartException(
                 $"{path} is damaged ({exception.Message}), and its data exists nowhere else: "
-                    + "start with a new data folder and put a backup into it with broadsheet restore, "
-                    + $"or try to rescue it with: sqlite3 {path} .recover",
+                    + "move it away and restore it from a backup, "
+                    + $"or try to rescue it with: sqlite3 {path} .recover. See docs/runbooks/lost-data.md.",
                 exception
             );
         }

@@ -21,7 +21,7 @@ public static class StoreRegistration
     private static readonly StartFailureExplanation Damage = new(exception =>
         SqliteDamage.IsReason(exception)
             ? $"A database file in the data folder is damaged ({exception.Message}): "
-                + "start with a new data folder and put a backup into it with broadsheet restore."
+                + "move it away and restore it from a backup. See docs/runbooks/lost-data.md."
             : null
     );
 
