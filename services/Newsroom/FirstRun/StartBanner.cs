@@ -33,7 +33,7 @@ internal sealed partial class StartBanner(
     private bool IsDistributed => configuration.GetConnectionString("RabbitMQ") is { Length: > 0 };
 
     private string Command =>
-        IsDistributed ? "dotnet Broadsheet.Newsroom.dll people first-link (in the newsroom's container or folder)"
+        IsDistributed ? "dotnet Broadsheet.Newsroom.dll people first-link (where the newsroom runs, with its settings)"
         : IsInContainer ? "docker exec CONTAINER broadsheet people first-link"
         : $"broadsheet people first-link --Data '{data.Root}'";
 
