@@ -133,6 +133,11 @@ public sealed class StorageService() : SiteModule(ModuleManifest.Find("storage")
         var hour = TimeSpan.FromHours(1);
         services.AddJob<AnnouncementSweep>();
         services.AddJob<EditionMover>();
+        // The first pause lets the names arrive.
+        services.AddJob<FormerNameRepair>(
+            new("former-names", TimeSpan.FromDays(1)) { FirstPause = TimeSpan.FromMinutes(1) },
+            (repair, stopping) => repair.RunAsync(stopping)
+        );
         services.AddJob<ArticleClockCheck>();
         services.AddJob<FilterKeyBackfill>(new("filter-keys", hour), (backfill, stopping) =>
             backfill.RunAsync(stopping)
