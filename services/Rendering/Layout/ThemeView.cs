@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Rendering.Models;
+using Broadsheet.Site.Terms;
 using Broadsheet.Themes;
 
 namespace Broadsheet.Rendering.Layout;
@@ -53,7 +54,11 @@ internal static class ThemeView
                 context.Publication.Pictures.GetValueOrDefault(value),
                 context
             ),
-            _ => value is "" ? null : value,
+            _ when value is "" => null,
+            ThemeSettingType.Section => context.Site.GetTaxonomy().ResolveName(TermKind.Section, value),
+            ThemeSettingType.Topic => context.Site.GetTaxonomy().ResolveName(TermKind.Topic, value),
+            ThemeSettingType.Author => context.Site.GetTaxonomy().ResolveName(TermKind.Author, value),
+            _ => value,
         };
     }
 }

@@ -14,6 +14,7 @@ public sealed class ThemeChoiceTests(ThemeTests.ThemedSite site) : IClassFixture
 {
     private const string Footer = """
         [{{ theme.settings.head }} {{ 12 | divided_by: theme.settings.columns }}]
+        [{{ theme.settings.town }} {{ theme.settings.focus }}]
         [{{ list.kind }}{{ message.status }} {{ list.picture.url }}]
         [{{ list.author.website }} {{ list.author.links.first.name }}]
         {% for card in list.cards %}[{{ card.sections | concat: card.topics | map: 'name' | join }}]{% endfor %}
@@ -122,6 +123,26 @@ public sealed class ThemeChoiceTests(ThemeTests.ThemedSite site) : IClassFixture
 
         await ActivateAsync(site, "Dark");
         await site.ExpectTextAsync("/", "[Dark 3]");
+    }
+
+    [Fact]
+    public async Task Design_and_the_theme_get_the_new_name_of_a_renamed_term()
+    {
+        await ActivateAsync(site, "Dark");
+        await SendAsync(site, "POST /api/site/sections", new { name = "Oldport" });
+        await SendAsync(site, "POST /api/site/topics", new { name = "Barges" });
+        await SetAsync(new { town = "oldport", focus = "Barges" });
+        await site.ExpectTextAsync("/", "[oldport Barges]");
+
+        await SendAsync(site, "PATCH /api/site/sections/oldport", new { name = "Newport" });
+        await SendAsync(site, "PATCH /api/site/topics/barges", new { name = "Lighters" });
+
+        await site.ExpectTextAsync("/", "[newport Lighters]");
+        using var desk = await NewsroomClient.CreateAsync(site, "administrator");
+        var design = await desk.GetPageAsync("/newsroom/settings/design");
+        Assert.Contains("value=\"newport\" selected", design);
+        Assert.Contains(".focus\" value=\"Lighters\"", design);
+        Assert.DoesNotContain("cannot use", design);
     }
 
     private Task<TestStory.Reply> SetAsync(object values) =>

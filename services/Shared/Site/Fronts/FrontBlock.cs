@@ -56,8 +56,7 @@ public sealed record FrontBlock : ExtensibleRecord
     {
         if (Name is null || FindTermKind() is not { } kind)
             return this;
-        var name = kind == TermKind.Section ? taxonomy.ResolveSectionPath(Name) : taxonomy.Resolve(kind, [Name])[0];
-        return this with { Name = name };
+        return this with { Name = taxonomy.ResolveName(kind, Name) };
     }
 
     public bool Equals(FrontBlock? other) =>

@@ -149,6 +149,10 @@ public sealed class Taxonomy
     /// <summary>Today's path of a section, such as <c>news/local</c>.</summary>
     public string ResolveSectionPath(string path) => SectionLimit.ToPath(Resolve(TermKind.Section, path.Split('/')));
 
+    /// <summary>Today's path of a section, or today's name of a topic or an author.</summary>
+    public string ResolveName(TermKind kind, string name) =>
+        kind == TermKind.Section ? ResolveSectionPath(name) : Resolve(kind, [name])[0];
+
     /// <summary>Whether the renames and merges of these names never end.</summary>
     public bool IsInLoop(TermKind kind, IReadOnlyList<string> names) => FollowMoves(kind, names) is null;
 
