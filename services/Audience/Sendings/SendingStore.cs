@@ -1,6 +1,7 @@
 using Broadsheet.Audience.Readers;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Senders;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Stores.Documents;
 
@@ -10,7 +11,8 @@ namespace Broadsheet.Audience.Sendings;
 internal sealed partial class SendingStore(
     DocumentCollection<Sending> sendings,
     DocumentCollection<Recipient> recipients,
-    TimeProvider time
+    TimeProvider time,
+    SendingHold? hold = null
 )
 {
     private const int IssuesPerPage = 30;
@@ -187,6 +189,7 @@ internal sealed partial class SendingStore(
             Obstacle = sending.Obstacle,
             Reason = sending.Reason,
             Notice = sending.Notice,
+            IsOnHold = sending.State == SendingState.Active && hold?.IsOn == true,
             NextAttempt =
                 sending is { State: SendingState.Active, IsBegun: true } && sending.NotBefore > time.Now()
                     ? sending.NotBefore

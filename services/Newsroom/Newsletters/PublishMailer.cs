@@ -41,6 +41,6 @@ internal sealed class PublishMailer(
         if (!ordered.Ok)
             return text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail];
         await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");
-        return text["newsletters.alsoSent", name];
+        return ordered.Value.IsOnHold ? text["newsletters.onHold"] : text["newsletters.alsoSent", name];
     }
 }

@@ -55,6 +55,7 @@ public sealed class CopyTests
         await site.RestartAtAsync("staging");
         await letter.SendAsync();
         Assert.Empty(site.Relay.Messages);
+        Assert.Contains("on hold, because this site is a copy", await letter.ReadRowAsync());
         Assert.Contains("This site has moved", await letter.Desk.GetPageAsync("/newsroom/overview"));
 
         await SendAsync(
@@ -72,6 +73,7 @@ public sealed class CopyTests
         await letter.Desk.SubmitAsync("/newsroom/address/moved");
         await site.AdvanceAsync(TimeSpan.FromSeconds(5));
         Assert.Single(site.Relay.ListTo(letter.GetAddress(0)));
+        Assert.DoesNotContain("hold", await letter.ReadRowAsync());
         Assert.DoesNotContain("This site has moved", await letter.Desk.GetPageAsync("/newsroom/overview"));
     }
 

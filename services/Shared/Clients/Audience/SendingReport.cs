@@ -41,6 +41,9 @@ public sealed record SendingReport
     /// <summary>A further reason for its state, besides <see cref="Obstacle"/>; absent if there is none.</summary>
     public SendingNotice? Notice { get; init; }
 
+    /// <summary>Whether it cannot leave, because the site is a copy or its move has not been confirmed.</summary>
+    public bool IsOnHold { get; init; }
+
     /// <summary>The time of its next attempt, while it waits for the relay or a limit.</summary>
     public DateTimeOffset? NextAttempt { get; init; }
 
