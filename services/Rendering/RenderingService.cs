@@ -71,6 +71,7 @@ public sealed class RenderingService() : SiteModule(ModuleManifest.Find("renderi
         builder.Services.TryAddSingleton<PictureRules>();
         builder.Services.AddSingleton<IReadModel, PictureFilter>();
         builder.Services.AddSingleton<ISiteRecordListener, PictureRuleListener>();
+        builder.Services.AddSingleton<ObsoleteData>().AddJob<OldReadModelCheck>();
         builder.Services.AddSingleton<ReadModelUpdater>();
         builder.Services.AddSingleton<LivePostUpdater>();
         builder.AddExportSync<ReadModelSync>("read model");

@@ -76,5 +76,6 @@ internal sealed class ProcessRegistry(TimeProvider time)
             Jobs = state.Jobs ?? [],
             OutsideServices = isSilent ? [] : state.OutsideServices ?? [],
             Disk = isSilent ? null : state.Disk,
+            ObsoleteData = state.ObsoleteData ?? [],
         };
 }

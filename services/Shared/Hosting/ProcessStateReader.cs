@@ -41,6 +41,7 @@ public sealed class ProcessStateReader(string program, IServiceProvider services
                     .Select(outside => outside.ReadStatus(services)),
             ],
             Disk = services.GetService<DiskForecast>()?.ReadUsage(),
+            ObsoleteData = services.GetService<ObsoleteData>()?.Names is [_, ..] names ? names : null,
             Backends = backends.Count > 0 ? backends : null,
         };
     }

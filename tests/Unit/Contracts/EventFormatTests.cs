@@ -363,6 +363,7 @@ public sealed class EventFormatTests
                 Warnings = new Dictionary<string, string> { ["disk"] = "The disk is nearly full." },
                 OutsideServices = [new("stripe", "Stripe rejects the API key.", "Check the key.")],
                 Disk = new(600, 1000, new Dictionary<string, long> { ["media"] = 300 }, 20),
+                ObsoleteData = ["rendering6.db"],
                 Rebuilds =
                 [
                     new RebuildProgress(

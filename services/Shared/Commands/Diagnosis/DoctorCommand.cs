@@ -28,7 +28,7 @@ internal static class DoctorCommand
                 var facts = await FactsReader.ReadAsync(site, parsed.GetValue(backup), cancellation);
                 var troubles = TroubleFinder
                     .FindTroubles(facts)
-                    .Select(trouble => CompleteLinks(trouble, facts))
+                    .Select(trouble => trouble with { Remedy = CompleteLinks(trouble.Remedy, facts) })
                     .ToList();
                 if (parsed.GetValue(GlobalOptions.Json))
                     Output.WriteJson(JsonSerializer.SerializeToNode(troubles, JsonDefaults.Options)!);
@@ -39,18 +39,17 @@ internal static class DoctorCommand
                         Console.WriteLine($"{trouble.Problem}\n  {trouble.Remedy}");
                 if (!parsed.GetValue(GlobalOptions.Json))
                     foreach (var note in ListNotes(facts))
-                        Console.Error.WriteLine(note);
+                        Console.Error.WriteLine(CompleteLinks(note, facts));
                 return troubles.Count == 0 ? 0 : 1;
             }
         );
     }
 
     // A terminal makes a link only of a whole URL. The one that was asked may be internal.
-    private static Trouble CompleteLinks(Trouble trouble, SiteFacts facts)
+    private static string CompleteLinks(string text, SiteFacts facts)
     {
         var site = facts.Status?.Address ?? facts.Address.ToString();
-        var manual = site.TrimEnd('/') + ManualUrl.Root;
-        return trouble with { Remedy = trouble.Remedy.Replace(ManualUrl.Root, manual, StringComparison.Ordinal) };
+        return text.Replace(ManualUrl.Root, site.TrimEnd('/') + ManualUrl.Root, StringComparison.Ordinal);
     }
 
     private static IEnumerable<string> ListNotes(SiteFacts facts)
@@ -59,6 +58,11 @@ internal static class DoctorCommand
             yield return AddressReport.CopyNotice;
         foreach (var line in DiskReport.Describe(facts))
             yield return line;
+        var obsolete = (facts.Status?.Processes ?? []).SelectMany(process => process.ObsoleteData).Distinct().ToList();
+        if (obsolete.Count > 0)
+            yield return "An earlier release has left its read model, which erasures do not reach: "
+                + $"{string.Join(", ", obsolete)}. Delete it once every process is upgraded. "
+                + $"See {ManualUrl.OldReadModel}";
         if (facts.Status?.HasTranscoder == false)
             yield return WithoutTranscoder;
     }

@@ -41,4 +41,7 @@ internal sealed record ServiceState
 
     /// <summary>The disk that has its data; null if it keeps none, or does not tell.</summary>
     public DiskUsage? Disk { get; init; }
+
+    /// <summary>See <see cref="ProcessStatus.ObsoleteData"/>.</summary>
+    public IReadOnlyList<string> ObsoleteData { get; init; } = [];
 }

@@ -42,6 +42,9 @@ public sealed record ProcessStateReported
     /// <summary>The disk that has its data; null if it keeps none, or does not tell.</summary>
     public DiskUsage? Disk { get; init; }
 
+    /// <summary>See <see cref="ProcessStatus.ObsoleteData"/>; null if it has none.</summary>
+    public IReadOnlyList<string>? ObsoleteData { get; init; }
+
     /// <summary>Whether this is the last report, because the process stops.</summary>
     public bool IsStopping { get; init; }
 }

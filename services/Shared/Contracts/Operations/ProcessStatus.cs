@@ -32,4 +32,7 @@ public sealed record ProcessStatus(
 
     /// <summary>The disk that has its data; absent if it keeps none, or does not tell.</summary>
     public DiskUsage? Disk { get; init; }
+
+    /// <summary>The files or collections of an earlier release's read model, which can be deleted.</summary>
+    public IReadOnlyList<string> ObsoleteData { get; init; } = [];
 }
