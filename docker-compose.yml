@@ -96,7 +96,7 @@ x-port-check: &port-check
 services:
   rabbitmq:
     <<: *hardened
-    # A new .env pins the tested version. This default is for an older .env: its broker may already be newer than
+    # A new .env pins a version. This default is for an older .env: its broker may already be newer than
     # that, and RabbitMQ cannot be downgraded.
     image: ${RABBITMQ_IMAGE:-rabbitmq:4}
     # RabbitMQ's data folder has the host's name, so the name must not change.
@@ -233,7 +233,7 @@ services:
   caddy:
     <<: *hardened
     profiles: [caddy]
-    image: ${CADDY_IMAGE:-caddy:2.11.7}
+    image: ${CADDY_IMAGE:-caddy:2.11.9}
     cap_add: [NET_BIND_SERVICE]
     mem_limit: 1g
     networks: [edge]

@@ -33,13 +33,13 @@ services:
 
   collector:
     <<: *tool
-    image: ${COLLECTOR_IMAGE:-otel/opentelemetry-collector-contrib:0.140.0}
+    image: ${COLLECTOR_IMAGE:-otel/opentelemetry-collector-contrib:0.162.0}
     command: [--config=/etc/collector/collector.yaml]
     volumes: ["./deploy/observability/collector:/etc/collector:ro"]
 
   prometheus:
     <<: *tool
-    image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
+    image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.13.5}
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=60d]
     environment:
       SITE_ADDRESS: ${Site__Address:-${BROADSHEET_ADDRESS:-http://localhost:${BROADSHEET_PORT:-8080}}}
@@ -47,7 +47,7 @@ services:
 
   alertmanager:
     <<: *tool
-    image: ${ALERTMANAGER_IMAGE:-prom/alertmanager:v0.28.1}
+    image: ${ALERTMANAGER_IMAGE:-prom/alertmanager:v0.35.1}
     command: [--config.file=/etc/alertmanager/alertmanager.yaml, --storage.path=/alertmanager]
     # Alertmanager sends messages through the internet.
     networks: [inside, edge]
@@ -55,19 +55,19 @@ services:
 
   loki:
     <<: *tool
-    image: ${LOKI_IMAGE:-grafana/loki:3.5.3}
+    image: ${LOKI_IMAGE:-grafana/loki:3.7.11}
     command: [-config.file=/etc/loki/loki.yaml]
     volumes: ["./deploy/observability/loki:/etc/loki:ro", "loki:/loki"]
 
   tempo:
     <<: *tool
-    image: ${TEMPO_IMAGE:-grafana/tempo:2.8.2}
+    image: ${TEMPO_IMAGE:-grafana/tempo:2.10.10}
     command: [-config.file=/etc/tempo/tempo.yaml]
     volumes: ["./deploy/observability/tempo:/etc/tempo:ro", "tempo:/var/tempo"]
 
   grafana:
     <<: *tool
-    image: ${GRAFANA_IMAGE:-grafana/grafana:12.1.1}
+    image: ${GRAFANA_IMAGE:-grafana/grafana:12.4.16}
     networks: [inside, edge]
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
     environment:

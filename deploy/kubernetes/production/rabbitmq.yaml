@@ -7,7 +7,7 @@ metadata:
 spec:
   replicas: 3
   # RabbitMQ upgrades by one minor version at a time, and never downgrades.
-  image: rabbitmq:4.2-management
+  image: rabbitmq:4.3-management
   resources:
     requests: { cpu: 500m, memory: 2Gi }
     limits: { cpu: "2", memory: 2Gi }

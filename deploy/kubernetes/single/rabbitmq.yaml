@@ -27,7 +27,7 @@ spec:
       containers:
         - name: rabbitmq
           # RabbitMQ upgrades by one minor version at a time, and never downgrades.
-          image: rabbitmq:4.2
+          image: rabbitmq:4.3
           imagePullPolicy: IfNotPresent
           ports:
             - { name: rabbitmq, containerPort: 5672, protocol: TCP }

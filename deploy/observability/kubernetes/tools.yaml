@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
         - name: tool
-          image: otel/opentelemetry-collector-contrib:0.140.0
+          image: otel/opentelemetry-collector-contrib:0.162.0
           args: ["--config=/etc/collector/collector.yaml"]
           ports: [{ name: otlp, containerPort: 4317, protocol: TCP }]
           resources:
@@ -52,7 +52,7 @@ spec:
     spec:
       containers:
         - name: tool
-          image: prom/prometheus:v3.5.0
+          image: prom/prometheus:v3.13.5
           args: ["--config.file=/etc/prometheus/prometheus.yaml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=60d"]
           env:
             - name: SITE_ADDRESS
@@ -100,7 +100,7 @@ spec:
     spec:
       containers:
         - name: tool
-          image: prom/alertmanager:v0.28.1
+          image: prom/alertmanager:v0.35.1
           args: ["--config.file=/etc/alertmanager/alertmanager.yaml", "--storage.path=/alertmanager"]
           ports: [{ name: http, containerPort: 9093, protocol: TCP }]
           resources:
@@ -143,7 +143,7 @@ spec:
     spec:
       containers:
         - name: tool
-          image: grafana/loki:3.5.3
+          image: grafana/loki:3.7.11
           args: ["-config.file=/etc/loki/loki.yaml"]
           ports: [{ name: http, containerPort: 3100, protocol: TCP }]
           resources:
@@ -186,7 +186,7 @@ spec:
     spec:
       containers:
         - name: tool
-          image: grafana/tempo:2.8.2
+          image: grafana/tempo:2.10.10
           args: ["-config.file=/etc/tempo/tempo.yaml"]
           ports: [{ name: http, containerPort: 3200, protocol: TCP }, { name: otlp, containerPort: 4317, protocol: TCP }]
           resources:
@@ -229,7 +229,7 @@ spec:
     spec:
       containers:
         - name: tool
-          image: grafana/grafana:12.1.1
+          image: grafana/grafana:12.4.16
           ports: [{ name: http, containerPort: 3000, protocol: TCP }]
           resources:
             requests: { cpu: 50m, memory: 256Mi, ephemeral-storage: 64Mi }
