@@ -4,13 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { listMoveSteps } from './addresses.mjs';
+import { listDeskSteps } from './desk.mjs';
 import { Installation } from './installation.mjs';
 import { connectMail } from './mail.mjs';
 import { Mailbox } from './mailbox.mjs';
 import { listOpeningSteps, listPublicationSteps } from './publication.mjs';
 import { listRecoverySteps } from './recovery.mjs';
 import { describeError, Site } from './site.mjs';
-import { listUpgradeSteps } from './upgrade.mjs';
+import { listRollbackSteps, listUpgradeSteps } from './upgrade.mjs';
 
 function readOptions() {
   const { values, positionals } = parseArgs({
@@ -21,6 +22,7 @@ function readOptions() {
       relay: { type: 'string', default: '127.0.0.1:1025' },
       'other-url': { type: 'string' },
       upgrade: { type: 'string' },
+      rollback: { type: 'string' },
       timeout: { type: 'string', default: '300' },
     },
   });
@@ -29,6 +31,7 @@ function readOptions() {
   if (!values.installation) throw new Error('give --installation');
   if (!/^https?:\/\//.test(values['other-url'] ?? '')) throw new Error('give --other-url');
   if (!/^[\d.]+:\d+$/.test(values.relay)) throw new Error('give --relay as an IPv4 address with a port');
+  if (values.rollback && !values.upgrade) throw new Error('give --upgrade with --rollback');
   if (!(Number(values.timeout) > 0)) throw new Error('give --timeout in seconds');
   return { ...values, url, timeoutSeconds: Number(values.timeout) };
 }
@@ -45,18 +48,19 @@ async function prepareRehearsal() {
   process.on('exit', () => rmSync(folder, { recursive: true }));
   const otherSite = new Site(options['other-url'], site.key, options.timeoutSeconds);
   const relay = new URL(`smtp://${options.relay}`);
-  return { site, otherSite, installation, mailbox, relay, folder, upgradeCommand: options.upgrade };
+  const commands = { upgradeCommand: options.upgrade, rollbackCommand: options.rollback };
+  return { site, otherSite, installation, mailbox, relay, folder, ...commands };
 }
 
 /** A step has a `name`, and an `act` that runs once or a `check` that is repeated until it holds, or both. */
 function listSteps(rehearsal) {
   const steps = listOpeningSteps(rehearsal);
   if (rehearsal.upgradeCommand) steps.push(...listUpgradeSteps(rehearsal));
-  steps.push(connectMail(rehearsal), ...listPublicationSteps(rehearsal));
-  const checksAgain = steps
-    .filter(step => step.isLasting)
-    .map(step => ({ name: `after the restore: ${step.name}`, check: step.check }));
-  return [...steps, ...listRecoverySteps(rehearsal, checksAgain), ...listMoveSteps(rehearsal)];
+  steps.push(connectMail(rehearsal), ...listPublicationSteps(rehearsal), ...listDeskSteps(rehearsal));
+  const lasting = steps.filter(step => step.isLasting);
+  const checkAfter = event => lasting.map(step => ({ name: `after the ${event}: ${step.name}`, check: step.check }));
+  if (rehearsal.rollbackCommand) steps.push(...listRollbackSteps(rehearsal, checkAfter('rollback')));
+  return [...steps, ...listRecoverySteps(rehearsal, checkAfter('restore')), ...listMoveSteps(rehearsal)];
 }
 
 /** Later steps build on earlier ones, so a failed `act` skips the rest. A failed `check` does not. */

@@ -1,4 +1,4 @@
-// The steps of the publication. A step with `isLasting` is checked again after the restore.
+// The steps of the publication. A step with `isLasting` is checked again after the rollback and the restore.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

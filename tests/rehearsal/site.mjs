@@ -16,13 +16,13 @@ export class Site {
   }
 
   /** Sends a request such as "POST /api/articles", with a Blob as it is or any other body as JSON. */
-  async call(request, body, key = this.key) {
+  async call(request, body, key = this.key, headers = {}) {
     const [method, path] = request.split(' ');
     const isFile = body instanceof Blob;
     const type = isFile ? body.type : 'application/json';
     const response = await fetch(new URL(path, this.url), {
       method,
-      headers: { authorization: `Bearer ${key}`, ...(body && { 'content-type': type }) },
+      headers: { authorization: `Bearer ${key}`, ...(body && { 'content-type': type }), ...headers },
       body: isFile ? body : JSON.stringify(body),
       signal: AbortSignal.timeout(this.timeoutSeconds * 1000),
     });

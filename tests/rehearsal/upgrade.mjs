@@ -17,7 +17,7 @@ export function listUpgradeSteps(rehearsal) {
   const stories = {};
 
   async function fill() {
-    // The last release has no form for the relay.
+    // The setting is the older way, which the form of a later step replaces.
     await installation.configure({ ConnectionStrings__Smtp: `${relay.href}?tls=off` });
     await reader.subscribe(newsletter);
     await admit(site, reader);
@@ -51,5 +51,40 @@ export function listUpgradeSteps(rehearsal) {
     { name: 'fill the last release', act: fill, check: checkContent },
     { name: 'back up the last release', act: () => installation.run('backup') },
     { name: 'upgrade', isLasting: true, act: () => runProgram('sh', '-c', upgradeCommand), check: checkContent },
+  ];
+}
+
+/** `checksAgain` are the steps that check the publication after the second upgrade. */
+export function listRollbackSteps(rehearsal, checksAgain) {
+  const { site, administrator, upgradeCommand, rollbackCommand } = rehearsal;
+  const headline = 'Ferry runs a late service';
+  let story;
+  return [
+    {
+      name: 'roll back',
+      act: () => runProgram('sh', '-c', rollbackCommand),
+      async check() {
+        // This proves that the last release is running.
+        (await site.visitor.open(rehearsal.chartStory.url)).assertHas('987').assertLacks('class="table-chart"');
+        (await site.visitor.open('/')).assertHas('Harbour list wins');
+        (await site.visitor.open(rehearsal.retractedStory.url)).assertHas(rehearsal.retractedStory.note);
+        (await administrator.browser.open('/newsroom')).assertHas(rehearsal.plan.headline);
+      },
+    },
+    {
+      name: 'publish on the last release',
+      async act() {
+        story = await site.publish({ headline, body: '<p>It leaves at midnight.</p>' });
+      },
+    },
+    {
+      name: 'upgrade again',
+      act: () => runProgram('sh', '-c', upgradeCommand),
+      async check() {
+        (await site.visitor.open(story.url)).assertHas(headline);
+        (await site.visitor.open('/search?q=midnight')).assertHas(headline);
+      },
+    },
+    ...checksAgain,
   ];
 }
