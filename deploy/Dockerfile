@@ -12,7 +12,7 @@ ARG DEBIAN_IMAGE=debian:13-slim
 FROM --platform=$BUILDPLATFORM $DOTNET_SDK_IMAGE AS build
 # No default: it would replace the value that the builder sets for the platform.
 ARG TARGETARCH
-ARG VERSION=0.6.0
+ARG VERSION=0.7.0
 ARG COMMIT=
 WORKDIR /source
 COPY . .
@@ -32,7 +32,7 @@ FROM $DEBIAN_IMAGE AS transcoder
 RUN apt-get update -qq \
     && apt-get install -qq -y --no-install-recommends ca-certificates ffmpeg libicu76 libssl3t64 tzdata >/dev/null \
     && rm -rf /var/lib/apt/lists/*
-ARG VERSION=0.6.0
+ARG VERSION=0.7.0
 ARG COMMIT=
 LABEL org.opencontainers.image.title="Broadsheet Transcoder" \
       org.opencontainers.image.description="Converts the video and audio of a Broadsheet site with ffmpeg" \
@@ -54,7 +54,7 @@ CMD ["Broadsheet.Transcoder.dll"]
 
 # The last stage is the one that is built without --target.
 FROM runtime
-ARG VERSION=0.6.0
+ARG VERSION=0.7.0
 ARG COMMIT=
 LABEL org.opencontainers.image.title="Broadsheet" \
       org.opencontainers.image.description="A news platform: its services and their gateway" \

@@ -7,10 +7,10 @@ resources:
 images:
   - name: broadsheet
     newName: registry.example/broadsheet
-    newTag: 0.6.0
+    newTag: 0.7.0
   - name: broadsheet-transcoder
     newName: registry.example/broadsheet-transcoder
-    newTag: 0.6.0
+    newTag: 0.7.0
 configMapGenerator:
   - name: settings
     behavior: merge

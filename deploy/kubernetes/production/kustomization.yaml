@@ -14,9 +14,9 @@ resources:
   - ingress.yaml
 images:
   - name: broadsheet
-    newTag: 0.6.0
+    newTag: 0.7.0
   - name: broadsheet-transcoder
-    newTag: 0.6.0
+    newTag: 0.7.0
 configMapGenerator:
   # ../hosts reads each of these keys. The site ignores empty ones.
   - name: settings

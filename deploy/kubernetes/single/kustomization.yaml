@@ -15,9 +15,9 @@ configMapGenerator:
     literals: ["memory.conf=vm_memory_high_watermark.absolute = 614MiB\n"]
 images:
   - name: broadsheet
-    newTag: 0.6.0
+    newTag: 0.7.0
   - name: broadsheet-transcoder
-    newTag: 0.6.0
+    newTag: 0.7.0
 replacements:
   - source: { kind: ServiceNames, fieldPath: databaseClients }
     targets:

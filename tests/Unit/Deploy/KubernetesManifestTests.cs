@@ -48,8 +48,8 @@ public sealed class KubernetesManifestTests
         "matchLabels:\n      app.kubernetes.io/name: store"
     )]
     [InlineData("resources", "Deployment", "rendering", "memory: 768Mi", "hugepages-2Mi: 0")]
-    [InlineData("latest-tag", "Deployment", "ingestion", "broadsheet:0.6.0", "broadsheet:latest")]
-    [InlineData("latest-tag", "Deployment", "ingestion", "broadsheet:0.6.0", "broadsheet")]
+    [InlineData("latest-tag", "Deployment", "ingestion", "broadsheet:0.7.0", "broadsheet:latest")]
+    [InlineData("latest-tag", "Deployment", "ingestion", "broadsheet:0.7.0", "broadsheet")]
     [InlineData(
         "no-budget",
         "PodDisruptionBudget",
