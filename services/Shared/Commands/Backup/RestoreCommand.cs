@@ -268,7 +268,9 @@ internal static class RestoreCommand
         {
             var stored = JsonNode.Parse(line)!["versions"]!.AsArray()[^1]!;
             var (article, storedAt) = (stored["article"]!, (DateTimeOffset)stored["storedAt"]!);
-            if (article["embargo"] is null && storedAt >= last.StoredAt)
+            // A withdrawn article has no page if it never came out.
+            var hasPage = article["embargo"] is null && (string?)article["status"] != nameof(ArticleStatus.Withdrawn);
+            if (hasPage && storedAt >= last.StoredAt)
                 last = ((string)article["id"]!, storedAt);
         }
         return last.Id;
