@@ -20,6 +20,7 @@ public sealed class NewsroomDatabaseOutageTests
 
         Assert.Contains("antworten nicht", await ReadAsync(owner.Http.GetAsync("/newsroom")));
         Assert.Contains("DatabaseUnreachable", await owner.GetPageAsync("/newsroom/help/runbooks/machines"));
+        Assert.Contains("DatabaseUnreachable", await site.Reader.GetStringAsync("/newsroom/help/runbooks/machines"));
         var kept = await ReadAsync(owner.PostFormAsync("/newsroom/redirects", redirect));
         Assert.Equal(redirect, RetryForm.ReadFields(kept));
         var signIn = await ReadAsync(

@@ -6,8 +6,6 @@ namespace Broadsheet.Newsroom.People.Sessions;
 /// <summary>Finds the person of a request below <c>/newsroom</c>. The cookie counts nowhere else.</summary>
 internal sealed class SessionMiddleware(RequestDelegate next)
 {
-    private static readonly TimeSpan HelpTimeout = TimeSpan.FromSeconds(2);
-
     public async Task InvokeAsync(HttpContext context, SessionManager sessions)
     {
         var path = context.Request.Path;
@@ -20,11 +18,12 @@ internal sealed class SessionMiddleware(RequestDelegate next)
 
     private static async Task TryAuthenticateAsync(HttpContext context, SessionManager sessions)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
-        timeout.CancelAfter(HelpTimeout);
+        // An outage of the database cancels requests. That may end the look for the session, but not the page.
+        var cancellation = context.RequestAborted;
+        context.RequestAborted = CancellationToken.None;
         try
         {
-            await sessions.AuthenticateAsync(timeout.Token);
+            await sessions.AuthenticateAsync(cancellation);
         }
         catch (Exception exception) when (OutageCause.IsOutage(exception, context.RequestServices))
         {
