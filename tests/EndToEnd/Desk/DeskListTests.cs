@@ -184,10 +184,15 @@ public sealed class DeskListTests(DeskSite desk)
         Assert.Equal([ours, sport.Id], await desk.SportEditor.ListDeskAsync("q=" + section));
         Assert.Empty((await desk.SportEditor.ListDeskAsync("")).Intersect([news.Id, theirs]));
         Assert.Equal(
-            [$"/newsroom/drafts/{ours}", $"/newsroom/articles/{sport.Id}", $"/newsroom?q={section}"],
+            [
+                $"/newsroom/drafts/{ours}",
+                $"/newsroom/articles/{sport.Id}",
+                $"/newsroom/help?q={section}",
+                $"/newsroom?q={section}",
+            ],
             await ReadPaletteAsync(desk.SportEditor, section)
         );
-        Assert.Equal(5, (await ReadPaletteAsync(desk.Editor, section)).Count);
+        Assert.Equal(6, (await ReadPaletteAsync(desk.Editor, section)).Count);
         Assert.Contains("/newsroom/inbox", await ReadPaletteAsync(desk.Editor, ""));
         Assert.DoesNotContain("/newsroom/inbox", await ReadPaletteAsync(desk.Writer, ""));
     }

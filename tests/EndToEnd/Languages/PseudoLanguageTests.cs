@@ -87,9 +87,11 @@ public sealed class PseudoLanguageTests
         await desk.SendFormAsync("/newsroom/people", ("email", "new@staff.example"), ("role", "editor"));
         await site.SettleAsync();
 
-        var staff = new FormCrawl(desk.Http, path => path.StartsWith("/newsroom", StringComparison.Ordinal));
+        var staff = new FormCrawl(desk.Http, path =>
+            path.StartsWith("/newsroom", StringComparison.Ordinal) && IsTranslated(path)
+        );
         var members = new FormCrawl(member.Browser.Http, path => path.StartsWith("/_", StringComparison.Ordinal));
-        var guests = new FormCrawl(guest.Http, _ => true);
+        var guests = new FormCrawl(guest.Http, IsTranslated);
         await staff.VisitAsync("/newsroom", $"/newsroom/drafts/{draft["id"]}/check", "/newsroom/api/media/picker");
         await members.VisitAsync("/_account/me", thread.Url);
         await guests.VisitAsync("/", "/ω", "/search?q=Πλοίο", "/%FF", "/newsroom", "/ops", thread.Url);
@@ -124,6 +126,9 @@ public sealed class PseudoLanguageTests
         Assert.Contains(guests.Responses, page => page.Value.QuerySelector("label .field-error") is not null);
         Assert.InRange(site.Relay.Messages.DistinctBy(mail => mail.Subject).Count(), 4, 100);
     }
+
+    // The manual exists only in English.
+    private static bool IsTranslated(string path) => !path.StartsWith("/newsroom/help", StringComparison.Ordinal);
 
     private static async Task ChangeAsync(TestSite site, string request, object body)
     {
