@@ -66,6 +66,8 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
           })
         """;
 
+    private readonly HashSet<IPage> routedPages = [];
+
     [Fact]
     public async Task Front_pages_of_every_size_have_no_hole_larger_than_a_card()
     {
@@ -299,11 +301,15 @@ public sealed class FrontPageTests(BrowserFixture browser) : IClassFixture<Brows
 
     // The pictures do not exist, but browsers still choose their files. The script is off, because each new page would
     // leave a connection for live updates open, and browsers allow only six.
-    private static async Task ShowAsync(IPage page, string html)
+    private async Task ShowAsync(IPage page, string html)
     {
-        await page.UnrouteAllAsync();
-        await page.RouteAsync("**/media/**", route => route.AbortAsync());
-        await page.RouteAsync("**/live?**", route => route.AbortAsync());
+        // Only once, because a request that is under way while the routes change may never get an answer.
+        if (routedPages.Add(page))
+        {
+            await page.UnrouteAllAsync();
+            await page.RouteAsync("**/media/**", route => route.AbortAsync());
+            await page.RouteAsync("**/live?**", route => route.AbortAsync());
+        }
         await page.SetContentAsync(html);
     }
 
