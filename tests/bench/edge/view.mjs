@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// CPU time of a whole page view (HTML, script, ten pictures), compared with nginx and with an empty Kestrel app. Then
-// the memory of a gateway that is asked for more pages and pictures than its caches hold.
+// CPU time of a whole page view (HTML, stylesheet, script, ten pictures), compared with nginx and with an empty Kestrel
+// app. Then the memory of a gateway that is asked for more pages and pictures than its caches hold.
 //
 //   tests/bench/run view [--rounds 3] [--views 4000] [--warm 15000] [--only cpu|memory] [--gateway] [--no-build]
 //
@@ -36,7 +36,7 @@ const browser = {
 const files = folder('view');
 const [certificate, key] = [join(files, 'certificate.pem'), join(files, 'key.pem')];
 
-// An article, its script, and the home page's first ten pictures as a desktop loads them.
+// An article, its stylesheet and script, and the home page's first ten pictures as a desktop loads them.
 async function findPaths(site) {
   const read = async path => (await ask(site, path)).body.toString();
   const findPictures = html => [...new Set(html.match(/\/media\/\w+\/640[^" ,]*\.avif/g))].slice(0, 10);
@@ -44,11 +44,13 @@ async function findPaths(site) {
   await rest({ processes: [site.process] }, 900);
   const home = await read('/');
   const page = /href="(\/[^"]+-[a-z0-9]{16})"/.exec(home)[1];
-  const script = /<script[^>]* src="([^"]+)"/.exec(await read(page))[1];
+  const html = await read(page);
+  const stylesheet = /<link rel="stylesheet" href="([^"]+)"/.exec(html)[1];
+  const script = /<script[^>]* src="([^"]+)"/.exec(html)[1];
   const pictures = findPictures(home);
   // Until a rendition is ready, a provisional one without an entity tag stands in.
   for (const path of pictures) await until(path, async () => (await ask(site, path)).headers.etag, 300, 500);
-  return [page, script, ...pictures];
+  return [page, stylesheet, script, ...pictures];
 }
 
 // Writes the responses for the other servers, and returns their headers by path.
