@@ -21,7 +21,8 @@ public sealed class BudgetTests
         new("Integrate", 4_200, "docs/api/"),
         new("Rules and formats", 12_000, "docs/reference/", "docs/settings.md"),
         new("Sizing", 700, "docs/sizing.md"),
-        new("Upgrade notes", 5_000, "docs/releases/"),
+        // Each release adds a note, and an operator reads only those after their own.
+        new("Upgrade notes", 5_300, "docs/releases/"),
         // Mostly the decisions, each of which must keep its reason and its rejected alternatives.
         new(
             "For contributors",
