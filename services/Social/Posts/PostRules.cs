@@ -12,9 +12,6 @@ internal static class PostRules
 
     private const int FailuresBeforePerson = 3;
 
-    // The time that sources are given to send the articles again that a restore has lost.
-    private static readonly TimeSpan ResendPeriod = TimeSpan.FromDays(1);
-
     /// <summary>Notes a new version. Storage tells of an erased article only in this way.</summary>
     public static SocialPost Follow(SocialPost post, Article article)
     {
@@ -33,10 +30,7 @@ internal static class PostRules
         if (!post.IsWanted || story is { State: ArticleStates.Embargoed, WasPublic: false })
             return post;
         // The other networks are asked what they have got during a gap.
-        if (
-            account.Network == SocialNetwork.Telegram
-            && (WasDueBy(account.GapEnd, post, story) || MayBeResent(post, story, account))
-        )
+        if (account.Network == SocialNetwork.Telegram && WasDueBy(account.GapEnd, post, story))
             post = post with { Attempt = new(now, null) };
         // An editor may have unticked it after the backup.
         if (post.Url is null && WasDueBy(account.Restored, post, story))
@@ -189,16 +183,6 @@ internal static class PostRules
         if (account.UnknownUntil is not { } end || post.MayExist || post.LastAbsent > end)
             return null;
         return killed.FirstPublished <= end ? End(post) with { Attempt = new(end, null) } : null;
-    }
-
-    // Without a date, an article that a restore has lost looks like a new one.
-    private static bool MayBeResent(SocialPost post, ArticleState story, SocialAccount account)
-    {
-        if (post is not { MayExist: false, Ordered: null } || story is not { HasAssumedDate: true, WasPublic: true })
-            return false;
-        // The gap of a restore lasts until the token is entered. A later gap is that of an outage.
-        var resumed = account.GapStart <= account.Restored ? account.GapEnd : account.Restored;
-        return story.Article.Embargo is null && story.Article.FirstPublished <= resumed + ResendPeriod;
     }
 
     private static bool WasDueBy(DateTimeOffset? end, SocialPost post, ArticleState story)

@@ -31,7 +31,6 @@ internal static class ArticleTimelines
             BreakingSince = isMarked ? now : current?.BreakingSince,
             StoppedVersion = isStopped ? next.Article.Version : current?.StoppedVersion,
             IsFileImport = (current ?? next).IsFileImport,
-            HasAssumedDate = (current ?? next).HasAssumedDate,
             AppliedPlans = next.AppliedPlans ?? current?.AppliedPlans,
         };
     }

@@ -300,31 +300,6 @@ public sealed class PostLifeTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task For_a_day_after_a_restore_an_editor_decides_whether_Telegram_gets_an_undated_article()
-    {
-        foreach (var network in Networks.Except([Telegram]))
-            await rig.Get<AccountDesk>().DisconnectAsync(rig.GetId(network), default);
-        var (lost, fresh, dated, late) = (0, 1, 2, 3);
-        rig.World.Undated.UnionWith(new[] { lost, fresh, late }.Select(number => rig.CreateArticle(number).Id));
-        var restore = await rig.BackUpAsync();
-        await rig.StoreAsync(rig.CreateArticle(lost));
-        await restore();
-        await rig.RunAsync();
-
-        foreach (var number in new[] { lost, fresh, dated })
-            await rig.StoreAsync(rig.CreateArticle(number));
-        Assert.Equal(2, Telegram.Posts.Count);
-        Assert.Equal(SocialState.Unknown, (await rig.ReadAsync(article.Id, Telegram)).State);
-
-        Assert.Null(await rig.OrderAsync(rig.CreateArticle(fresh).Id, Telegram, SocialAction.Send));
-        await rig.RunAsync();
-        rig.World.Time.Advance(TimeSpan.FromDays(1));
-        await rig.RunAsync();
-        await rig.StoreAsync(rig.CreateArticle(late));
-        Assert.Equal(4, Telegram.Posts.Count);
-    }
-
-    [Fact]
     public async Task After_a_restore_a_kill_report_allows_for_posts_that_were_sent_by_hand()
     {
         article = article with { FirstPublished = article.FirstPublished.AddDays(-9) };

@@ -97,7 +97,7 @@ internal sealed partial class Outbox(
                 ReceivedAt = now,
                 Article = incoming.Article,
                 Rank = incoming.Rank,
-                Origin = incoming.CompleteOrigin(),
+                Origin = incoming.Origin,
                 Fingerprint = incoming.Fingerprint,
                 TraceParent = Activity.Current?.Id,
             })

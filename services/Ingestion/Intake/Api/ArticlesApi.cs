@@ -105,10 +105,9 @@ internal static class ArticlesApi
                 time.Now()
             )
         );
-        if (!pending.Ok)
-            return pending.Problem.ToHttpResult();
-        var stated = pending.Value with { IsFromPerson = RequestActor.IsSignedInPerson(request) };
-        return await ArticleStatement.AcceptAsync(request, sent.Value!, stated);
+        return pending.Ok
+            ? await ArticleStatement.AcceptAsync(request, sent.Value!, pending.Value)
+            : pending.Problem.ToHttpResult();
     }
 
     private static async Task<IResult> PutAsync(
