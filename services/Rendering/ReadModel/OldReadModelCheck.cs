@@ -15,7 +15,7 @@ namespace Broadsheet.Rendering.ReadModel;
 internal sealed partial class OldReadModelCheck(ObsoleteData found, DataFolder folder, IConfiguration configuration)
     : Job(new("old-read-models", TimeSpan.FromMinutes(1)))
 {
-    /// <summary>Whether a file or collection has the name that an earlier release gave a part of its read model.</summary>
+    /// <summary>Whether a file or collection is a part of an earlier release's read model.</summary>
     public static bool IsOld(string name) =>
         PartName().Match(name) is { Success: true } match
         && int.Parse(match.Groups["shape"].Value, CultureInfo.InvariantCulture)
@@ -37,7 +37,8 @@ internal sealed partial class OldReadModelCheck(ObsoleteData found, DataFolder f
     }
 
     [GeneratedRegex(
-        @"^(rendering(?<shape>\d{1,4})\.db(-wal|-shm)?|(articles|livePosts|sections|states|checkpoint)(?<shape>\d{1,4}))$",
+        @"^(rendering(?<shape>\d{1,4})\.db(-wal|-shm)?"
+            + @"|(articles|livePosts|sections|states|checkpoint)(?<shape>\d{1,4}))$",
         RegexOptions.NonBacktracking
     )]
     private static partial Regex PartName();
