@@ -12,6 +12,9 @@ internal static class PostRules
 
     private const int FailuresBeforePerson = 3;
 
+    // The time that sources are given to send the articles again that a restore has lost.
+    private static readonly TimeSpan ResendPeriod = TimeSpan.FromDays(1);
+
     /// <summary>Notes a new version. Storage tells of an erased article only in this way.</summary>
     public static SocialPost Follow(SocialPost post, Article article)
     {
@@ -183,6 +186,21 @@ internal static class PostRules
         if (account.UnknownUntil is not { } end || post.MayExist || post.LastAbsent > end)
             return null;
         return killed.FirstPublished <= end ? End(post) with { Attempt = new(end, null) } : null;
+    }
+
+    /// <summary>
+    /// Whether a Telegram channel may have a post of the article that a restore has lost. Without a date, a lost
+    /// article that is sent again looks like a new one.
+    /// </summary>
+    public static bool MayBeResent(SocialPost post, ArticleState story, SocialAccount account)
+    {
+        if (account.Network != SocialNetwork.Telegram || post is not { IsWanted: true, MayExist: false, Ordered: null })
+            return false;
+        if (story is not { HasAssumedDate: true, State: ArticleStates.Published })
+            return false;
+        // The gap of a restore lasts until the token is entered. A later gap is that of an outage.
+        var resumed = account.GapStart <= account.Restored ? account.GapEnd : account.Restored;
+        return story.Article.Embargo is null && story.Article.FirstPublished <= resumed + ResendPeriod;
     }
 
     private static bool WasDueBy(DateTimeOffset? end, SocialPost post, ArticleState story)

@@ -88,9 +88,7 @@ internal sealed class PostSender(
     private async Task TakeStepAsync(SocialPost listed)
     {
         var story = await sources.FindAsync(listed.ArticleId, lease);
-        var post = story is null
-            ? listed
-            : await ChangeUnlessWokenAsync(listed, known => PostRules.Observe(known, story, account, time.Now()));
+        var post = story is null ? listed : await ObserveAsync(listed, story);
         if (post.Wakes != listed.Wakes)
             return;
         var isShown = post.IsWanted && story?.State == ArticleStates.Published;
@@ -139,6 +137,17 @@ internal sealed class PostSender(
             // Somebody has deleted it on the network, and would not want it back.
             await posts.ChangeAsync(post, known => PostRules.Forget(PostRules.End(known), post.Root, time.Now()));
         }
+    }
+
+    private async Task<SocialPost> ObserveAsync(SocialPost post, ArticleState story)
+    {
+        var isInDoubt =
+            PostRules.MayBeResent(post, story, account) && !await sources.WouldBeFoundAsync(story.Article, lease);
+        return await ChangeUnlessWokenAsync(post, known =>
+        {
+            var now = time.Now();
+            return PostRules.Observe(isInDoubt ? known with { Attempt = new(now, null) } : known, story, account, now);
+        });
     }
 
     private async Task CreateAsync(SocialPost post, SocialBrief brief, RemotePost? replyTo)

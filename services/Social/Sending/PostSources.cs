@@ -12,7 +12,12 @@ namespace Broadsheet.Social.Sending;
 /// <summary>
 /// Reads what a post needs from Storage and Rendering. An outage fails that post, which is tried again.
 /// </summary>
-internal sealed class PostSources(StorageClient storage, RenderingServiceClient rendering, IOptions<SiteOptions> site)
+internal sealed class PostSources(
+    StorageClient storage,
+    RenderingServiceClient rendering,
+    AccountDirectory accounts,
+    IOptions<SiteOptions> site
+)
 {
     /// <summary>
     /// Null if Storage lacks the article, or has only let it expire, which says nothing against its posts.
@@ -36,6 +41,14 @@ internal sealed class PostSources(StorageClient storage, RenderingServiceClient 
                 return true;
         return false;
     }
+
+    /// <summary>
+    /// Whether an account that would have posted the article has been searched for the posts that a restore lost.
+    /// </summary>
+    public async Task<bool> WouldBeFoundAsync(Article article, CancellationToken cancellation) =>
+        (await accounts.ListAsync(null, cancellation)).Exists(account =>
+            account.UnknownUntil is null && account.Since <= account.Restored && account.Takes(article, site.Value)
+        );
 
     public string ComposeText(SocialPost post, SocialAccount account, SocialBrief brief) =>
         account

@@ -31,6 +31,7 @@ internal static class ArticleTimelines
             BreakingSince = isMarked ? now : current?.BreakingSince,
             StoppedVersion = isStopped ? next.Article.Version : current?.StoppedVersion,
             IsFileImport = (current ?? next).IsFileImport,
+            HasAssumedDate = (current ?? next).HasAssumedDate,
             AppliedPlans = next.AppliedPlans ?? current?.AppliedPlans,
         };
     }

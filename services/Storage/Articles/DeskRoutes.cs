@@ -66,6 +66,7 @@ internal static class DeskRoutes
             Note = stored.ChangeNote,
             State = GetStateName(stored, now),
             WasPublic = stored.WasPublic,
+            HasAssumedDate = stored.HasAssumedDate,
             TextVersion = stored.TextVersion,
             IsKeptByDesk = stored.IsKeptByDesk,
             IsWithdrawnBySource = stored.StatusBeforeOrder is not null,

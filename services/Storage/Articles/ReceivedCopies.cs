@@ -20,6 +20,7 @@ internal static class ReceivedCopies
             Rank = SourceRank.FromCopy(received).Kept,
             FirstPublicVersion = 0,
             IsFromSource = received.Origin?.By is null,
+            HasAssumedDate = received.Origin?.HasAssumedDate,
             ChangedBy = GetSender(received),
             ChangeNote = received.Origin?.Note,
         };

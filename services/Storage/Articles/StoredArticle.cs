@@ -94,6 +94,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>See <see cref="ArticleTimeline.IsFileImport"/>.</summary>
     public bool? IsFileImport { get; init; }
 
+    /// <summary>See <see cref="ArticleState.HasAssumedDate"/>.</summary>
+    public bool? HasAssumedDate { get; init; }
+
     /// <summary>See <see cref="ArticleTimeline.BreakingSince"/>.</summary>
     public DateTimeOffset? BreakingSince { get; init; }
 

@@ -37,6 +37,19 @@ public abstract class SocialPostTests(TestSite site)
     }
 
     [Fact]
+    public async Task An_article_that_a_program_sent_without_a_date_stays_marked_after_an_edit()
+    {
+        var (undated, dated) = (new TestStory(site), new TestStory(site));
+        await undated.PostAsync(new { });
+        await dated.PostAsync(new { firstPublished = site.Now });
+        await undated.WaitForPageAsync(undated.Marker);
+        await dated.WaitForPageAsync(dated.Marker);
+
+        Assert.Equal("true", (await undated.SendAsync("PATCH", new { standfirst = "More" }))["hasAssumedDate"]);
+        Assert.Null((await dated.ReadAsync())["hasAssumedDate"]);
+    }
+
+    [Fact]
     public async Task A_scheduled_article_posts_once_where_it_was_chosen_and_an_erasure_drops_its_text()
     {
         await using var unticked = await TestAccount.StartAsync(site, "Telegram");

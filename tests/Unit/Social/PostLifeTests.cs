@@ -289,6 +289,7 @@ public sealed class PostLifeTests : IAsyncLifetime
     [Fact]
     public async Task A_post_on_another_network_reveals_an_article_that_comes_again_with_a_new_date()
     {
+        rig.World.Undated.UnionWith([article.Id, rig.CreateArticle(1).Id]);
         var restore = await rig.BackUpAsync();
         await rig.StoreAsync(article);
         await restore();
@@ -297,6 +298,42 @@ public sealed class PostLifeTests : IAsyncLifetime
         await rig.StoreAsync(rig.CreateArticle(1));
 
         Assert.All(Networks, network => Assert.Equal(2, network.Posts.Count));
+    }
+
+    [Theory]
+    [InlineData("disconnected")]
+    [InlineData("for breaking news")]
+    [InlineData("unreadable")]
+    public async Task After_a_restore_Telegram_holds_undated_articles_for_a_day_if_no_other_network_can_tell(
+        string others
+    )
+    {
+        var desk = rig.Get<AccountDesk>();
+        foreach (var network in Networks.Except([Telegram]))
+            if (others == "disconnected")
+                await desk.DisconnectAsync(rig.GetId(network), default);
+            else if (others == "unreadable")
+                network.AcceptedToken = "another";
+            else
+                await desk.SaveAsync(rig.GetId(network), new() { Mode = PostingMode.Breaking }, false, default);
+        var (lost, fresh, dated, late) = (0, 1, 2, 3);
+        rig.World.Undated.UnionWith(new[] { lost, fresh, late }.Select(number => rig.CreateArticle(number).Id));
+        var restore = await rig.BackUpAsync();
+        await rig.StoreAsync(rig.CreateArticle(lost));
+        await restore();
+        await rig.RunAsync();
+
+        foreach (var number in new[] { lost, fresh, dated })
+            await rig.StoreAsync(rig.CreateArticle(number));
+        Assert.Equal(2, Telegram.Posts.Count);
+        Assert.Equal(SocialState.Unknown, (await rig.ReadAsync(article.Id, Telegram)).State);
+
+        Assert.Null(await rig.OrderAsync(rig.CreateArticle(fresh).Id, Telegram, SocialAction.Send));
+        await rig.RunAsync();
+        rig.World.Time.Advance(TimeSpan.FromDays(1));
+        await rig.RunAsync();
+        await rig.StoreAsync(rig.CreateArticle(late));
+        Assert.Equal(4, Telegram.Posts.Count);
     }
 
     [Fact]

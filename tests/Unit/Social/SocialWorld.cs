@@ -29,6 +29,9 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
 
     public Dictionary<string, Stored> Stories { get; set; } = [];
 
+    /// <summary>Ids of the articles that come without a date.</summary>
+    public HashSet<string> Undated { get; } = [];
+
     public byte[] Picture { get; set; } = [1, 2, 3];
 
     public int RequestCount { get; private set; }
@@ -57,6 +60,7 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
                 Stored = Time.Now(),
                 State = state,
                 WasPublic = released is not null,
+                HasAssumedDate = Undated.Contains(article.Id),
             },
             released
         );

@@ -97,7 +97,7 @@ internal sealed partial class Outbox(
                 ReceivedAt = now,
                 Article = incoming.Article,
                 Rank = incoming.Rank,
-                Origin = incoming.Origin,
+                Origin = incoming.CompleteOrigin(),
                 Fingerprint = incoming.Fingerprint,
                 TraceParent = Activity.Current?.Id,
             })

@@ -29,6 +29,14 @@ internal sealed record PendingArticle(
     [JsonIgnore]
     public bool IsRestrictionImplied { get; init; }
 
+    /// <summary>Whether an editor has published it in the newsroom.</summary>
+    [JsonIgnore]
+    public bool IsFromPerson { get; init; }
+
+    /// <summary>The origin as Storage gets it.</summary>
+    public CopyOrigin? CompleteOrigin() =>
+        IsUndated && !IsFromPerson ? (Origin ?? new()) with { HasAssumedDate = true } : Origin;
+
     /// <summary>The article with the changes that Storage will make among its own.</summary>
     public PendingArticle AddChanges(ChangeReport report) =>
         this with

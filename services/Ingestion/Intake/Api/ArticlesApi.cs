@@ -105,9 +105,10 @@ internal static class ArticlesApi
                 time.Now()
             )
         );
-        return pending.Ok
-            ? await ArticleStatement.AcceptAsync(request, sent.Value!, pending.Value)
-            : pending.Problem.ToHttpResult();
+        if (!pending.Ok)
+            return pending.Problem.ToHttpResult();
+        var stated = pending.Value with { IsFromPerson = RequestActor.IsSignedInPerson(request) };
+        return await ArticleStatement.AcceptAsync(request, sent.Value!, stated);
     }
 
     private static async Task<IResult> PutAsync(

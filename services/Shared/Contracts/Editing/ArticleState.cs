@@ -33,6 +33,9 @@ public sealed record ArticleState
     /// <summary>Whether readers ever got a version. If not, no event has told any service of the article.</summary>
     public bool WasPublic { get; init; } = true;
 
+    /// <summary>True if a program or a feed gave no date, so that it is dated by its arrival.</summary>
+    public bool? HasAssumedDate { get; init; }
+
     /// <summary>Number of scheduled changes that a conflicting edit has stopped. They need a new time.</summary>
     public int StoppedPlans { get; init; }
 

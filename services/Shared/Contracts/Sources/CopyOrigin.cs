@@ -39,6 +39,9 @@ public sealed record CopyOrigin : ExtensibleRecord
     /// <summary>The embargo with which a released copy came. The desk may have given the copy another.</summary>
     public DateTimeOffset? SourceEmbargo { get; init; }
 
+    /// <summary>See <see cref="ArticleState.HasAssumedDate"/>.</summary>
+    public bool? HasAssumedDate { get; init; }
+
     /// <summary>See <see cref="ArticleTimeline.IsFileImport"/>.</summary>
     public bool? IsFileImport { get; init; }
 }
