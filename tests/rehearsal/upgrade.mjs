@@ -64,8 +64,10 @@ export function listRollbackSteps(rehearsal, checksAgain) {
       name: 'roll back',
       act: () => runProgram('sh', '-c', rollbackCommand),
       async check() {
-        // This proves that the last release is running.
-        (await site.visitor.open(rehearsal.chartStory.url)).assertHas('987').assertLacks('class="table-chart"');
+        // This proves that the last release is running. A reader's page would not, because a gateway may have cached
+        // it while both releases ran.
+        (await administrator.browser.open('/newsroom/help')).assertStatus(404);
+        (await site.visitor.open(rehearsal.chartStory.url)).assertHas('987');
         (await site.visitor.open('/')).assertHas('Harbour list wins');
         (await site.visitor.open(rehearsal.retractedStory.url)).assertHas(rehearsal.retractedStory.note);
         (await administrator.browser.open('/newsroom')).assertHas(rehearsal.plan.headline);
