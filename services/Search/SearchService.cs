@@ -25,8 +25,13 @@ public sealed partial class SearchService() : SiteModule(ModuleManifest.Find("se
     /// <summary>The first line of <c>--help</c>.</summary>
     public const string About = "Broadsheet search: indexes all articles and serves search queries.";
 
+    private const string Unavailable = "Search is unavailable at the moment. Try again later.";
+
     // Three runs of the export while the broker is away.
     private static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(30);
+
+    // The time for which a search waits for the first catch-up after a start.
+    private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// Registers the services of Search. The engine is OpenSearch if <c>ConnectionStrings:OpenSearch</c> is set, else
@@ -91,19 +96,21 @@ public sealed partial class SearchService() : SiteModule(ModuleManifest.Find("se
     {
         var services = context.HttpContext.RequestServices;
         var sync = services.GetRequiredService<IndexExportSync>();
-        if (sync.IsCutOff(MaxLag))
+        if (sync.Problem is not null)
+            return Reject(Unavailable);
+        var aborted = context.HttpContext.RequestAborted;
+        if (sync.IsCutOff(MaxLag) || !await sync.WaitUntilVerifiedAsync(StartPatience, aborted))
             return Reject("Search cannot check for withdrawn articles at the moment. Try again later.");
         try
         {
-            if (sync.Problem is null)
-                return await next(context);
+            return await next(context);
         }
         catch (EngineUnavailableException exception)
         {
             var logger = services.GetRequiredService<ILogger<ISearchEngine>>();
             Log.Failed(logger, exception.Message, exception.Details);
+            return Reject(Unavailable);
         }
-        return Reject("Search is unavailable at the moment. Try again later.");
 
         static IResult Reject(string detail) =>
             TypedResults.Problem(detail, statusCode: StatusCodes.Status503ServiceUnavailable);

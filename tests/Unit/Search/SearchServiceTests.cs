@@ -151,6 +151,26 @@ public sealed class SearchServiceTests : IAsyncLifetime
     }
 
     [Fact(Timeout = 60_000)]
+    public async Task A_restarted_process_does_not_answer_until_it_knows_what_was_withdrawn_meanwhile()
+    {
+        storage.Articles = [TestIndex.Article("a"), TestIndex.Article("b")];
+        await StartAsync();
+        await search!.WaitUntilReadyAsync();
+        await StopAsync();
+
+        storage.Articles = [TestIndex.Article("b", version: 2) with { Status = ArticleStatus.Withdrawn }];
+        storage.IsDown = true;
+        await StartAsync();
+        await search!.WaitUntilReadyAsync();
+        Assert.Equal("503", await search.ListAsync());
+
+        storage.IsDown = false;
+        var found = "503";
+        await TestWait.UntilAsync(async () => (found = await search.ListAsync()) != "503");
+        Assert.Equal("a", found);
+    }
+
+    [Fact(Timeout = 60_000)]
     public async Task Search_works_but_is_not_ready_while_Storage_is_down()
     {
         storage.IsDown = true;

@@ -16,6 +16,7 @@ public abstract partial class ExportSync : ArticleFollower
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
 
     private readonly CutOffTimer cutOff;
+    private readonly TaskCompletionSource verified = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool hasCheckpoint;
     private volatile bool isRetrying;
     private string? progressInMemory;
@@ -57,6 +58,19 @@ public abstract partial class ExportSync : ArticleFollower
 
     /// <summary>Whether the broker has long been away, and the last complete run began more than a time ago.</summary>
     public bool IsCutOff(TimeSpan maxLag) => cutOff.IsExpired && TimeSinceCatchUp > maxLag;
+
+    /// <summary>
+    /// Waits until the data has nothing that was withdrawn while the process was down. False if that takes longer than
+    /// a time, or Storage has not answered.
+    /// </summary>
+    public async ValueTask<bool> WaitUntilVerifiedAsync(TimeSpan limit, CancellationToken cancellation)
+    {
+        if (!verified.Task.IsCompleted && !isRetrying)
+            await verified
+                .Task.WaitAsync(limit, Context.Time, cancellation)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return verified.Task.IsCompleted;
+    }
 
     /// <summary>Starts a run now instead of at the next interval, because the service has lost its data.</summary>
     /// <param name="missing">The reason to report until the run is complete.</param>
@@ -125,6 +139,7 @@ public abstract partial class ExportSync : ArticleFollower
         try
         {
             await SyncOnceAsync(stopping);
+            verified.TrySetResult();
             NotReadyReason = null;
             isRetrying = false;
             return true;
@@ -133,7 +148,7 @@ public abstract partial class ExportSync : ArticleFollower
         {
             isRetrying = true;
             IsCatchingUp = false;
-            // Data from an earlier run is served while Storage is away.
+            // Data from an earlier run may be served while Storage is away.
             if (hasCheckpoint)
                 NotReadyReason = null;
             if (Rebuild is { IsDone: false } unfinished)
@@ -152,10 +167,14 @@ public abstract partial class ExportSync : ArticleFollower
         if (checkpoint is null && NotReadyReason is null)
             NotReadyReason = "rebuilding from Storage's export";
         var progress = await FindFullReadAsync(stopping);
+        // Nothing is left from an earlier process.
+        if (checkpoint is null && progress?.Cursor is null)
+            verified.TrySetResult();
         // After a restart, a service with data is ready before it goes on with a rebuild.
-        if (checkpoint is { } since && (progress is null || NotReadyReason is not null))
+        if (checkpoint is { } since && (progress is null || NotReadyReason is not null || !verified.Task.IsCompleted))
         {
             await ReadChangesAsync(since, stopping);
+            verified.TrySetResult();
             IsCatchingUp = false;
             NotReadyReason = null;
         }
