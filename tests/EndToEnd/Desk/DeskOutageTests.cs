@@ -57,5 +57,14 @@ public sealed class DeskOutageTests
         Assert.Equal(503, status);
         Assert.Contains("&lt;i id=injected&gt;", retry);
         Assert.DoesNotContain("<i id=injected", retry);
+
+        // Only the API could tell whether this is a section.
+        (status, retry) = await editor.SendFormAsync(
+            "/newsroom/calendar",
+            ("line", "Derby #Rowing"),
+            ("plannedDay", "2071-06-01")
+        );
+        Assert.Equal(503, status);
+        Assert.Contains("Derby #Rowing", retry);
     }
 }
