@@ -74,6 +74,7 @@ export class PublishDialog {
   private async submit(form: HTMLFormElement): Promise<void> {
     if (form.ariaBusy) return;
     form.ariaBusy = 'true';
+    find('[role=alert]', form).hidden = true;
     const values = new FormData(form);
     try {
       if (this.session.start.mayPublish) {
