@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # tests/run sets the options.
 # Part of tests/run: builds and runs the test programs, shows their progress, and reports.
 
-declare -A running=() started=() lines_shown=()
+declare -A running=() started=() lines_shown=() last_progress=() last_progress_at=()
 finished=() failures=() skip_reasons=()
 passed=0 failed=0 skipped=0
 
@@ -82,6 +82,29 @@ show_new_failures() {
   lines_shown[$1]=$lines
 }
 
+# list_unfinished_tests NAME
+list_unfinished_tests() {
+  awk '
+    sub(/ \[STARTING\]$/, "") { sub(/^ */, ""); open[$0]++ }
+    sub(/ \[FINISHED\].*/, "") { sub(/^ */, ""); open[$0]-- }
+    END { for (test in open) if (open[test] > 0) print test }
+  ' "tests/out/$1.txt"
+}
+
+# watch_for_hang NAME: names the open tests when none has finished for two minutes, and ends the program after fifteen.
+# Long tests last as long as the caller says, so a run that may include them is never ended.
+watch_for_hang() {
+  local progress idle test
+  progress=$(describe_progress "$1")
+  if [ "$progress" != "${last_progress[$1]:-}" ]; then last_progress[$1]=$progress last_progress_at[$1]=$SECONDS; fi
+  idle=$((SECONDS - ${last_progress_at[$1]}))
+  [ $idle -ge 120 ] || return 0
+  list_unfinished_tests "$1" | cut -c 1-300 | sed 's/^/   still running: /'
+  [[ $idle -ge 900 && $level != long && -z $filter${BROADSHEET_TEST_SITE:-} ]] || return 0
+  while read -r test; do add_failure "$test did not end" "$invocation"; done < <(list_unfinished_tests "$1")
+  kill -9 -- "-${running[$1]}" 2>/dev/null || true
+}
+
 # Real processes have deadlines of seconds, which a neighbour makes them miss.
 needs_whole_machine() { [ "$1" = endtoend ] && [ "$needs_setup" = 1 ]; }
 
@@ -116,6 +139,7 @@ run_programs() {
         progress+="${progress:+, }$(describe_progress "$name")"
       done
       announce "tests done: $progress${waiting[*]:+; then ${waiting[*]}}"
+      for name in "${!running[@]}"; do watch_for_hang "$name"; done
     fi
   done
 }
