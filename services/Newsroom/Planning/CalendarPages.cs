@@ -83,7 +83,7 @@ internal sealed class CalendarPages(
         if (typed.Length > DraftRules.MaxListedText)
             return new Problem(text["history.tooLong", DraftRules.MaxListedText]).At("line");
         var everybody = await people.ListAsync(cancellation);
-        var line = await ParseAsync(typed, everybody);
+        var line = StoryLine.Parse(typed, everybody, typed.Contains('#') ? await ListSectionsAsync() : []);
         if (line.Title is "")
             return new Problem(text["calendar.error.title"]).At("line");
         if (PlanRules.ParseDay(form["plannedDay"]) is null)
@@ -111,21 +111,16 @@ internal sealed class CalendarPages(
         return FirstSection.FindNames(isShared ? assignee! : actor, site.Value);
     }
 
-    private async Task<StoryLine> ParseAsync(string typed, IReadOnlyList<Actor> everybody)
+    // Only the API knows the sections that nothing but articles name. So an outage is not caught: even the name of a
+    // configured section may be the beginning of another.
+    private async Task<IEnumerable<string[]>> ListSectionsAsync()
     {
-        if (!typed.Contains('#'))
-            return StoryLine.Parse(typed, everybody, []);
-        // Only the API knows the sections that nothing but articles name.
-        var used = await api.Terms(TermKind.Section).ListAsync(MaxSections).CatchOutageAsync();
+        var used = await api.Terms(TermKind.Section).ListAsync(MaxSections);
         var configured = site.Value.GetTaxonomy().ListSections().Select(section => section.Value.Names.ToArray());
         var usual = DefaultSection.GetName(site.Value, site.Value.Language);
-        var sections = configured
+        return configured
             .Append([usual])
             .Concat(used.Value?.Items.Select(term => term.Parents.Append(term.Name).ToArray()) ?? []);
-        var line = StoryLine.Parse(typed, everybody, sections);
-        if (line.Section is null && used.Problem is { Status: StatusCodes.Status503ServiceUnavailable } outage)
-            throw new OutageException(outage);
-        return line;
     }
 
     private IResult Reject(Problem problem) =>

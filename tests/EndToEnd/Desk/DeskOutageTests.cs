@@ -58,13 +58,13 @@ public sealed class DeskOutageTests
         Assert.Contains("&lt;i id=injected&gt;", retry);
         Assert.DoesNotContain("<i id=injected", retry);
 
-        // Only the API could tell whether this is a section.
+        // Only the API could tell whether News has this subsection.
         (status, retry) = await editor.SendFormAsync(
             "/newsroom/calendar",
-            ("line", "Derby #Rowing"),
+            ("line", "Derby #News / Rowing"),
             ("plannedDay", "2071-06-01")
         );
         Assert.Equal(503, status);
-        Assert.Contains("Derby #Rowing", retry);
+        Assert.Contains("Derby #News / Rowing", retry);
     }
 }
