@@ -3,9 +3,10 @@ using Xunit;
 
 namespace Broadsheet.Tests.Unit.Newsroom;
 
-public sealed class HelpSearchTests : IDisposable
+public sealed class HelpSearchTests
 {
-    private readonly HelpSearch search = new();
+    // Shared, because building the index takes a second.
+    private static readonly HelpSearch Search = new();
 
     [Theory]
     [InlineData("How do I restore a backup?", "/deployment/restore")]
@@ -28,13 +29,13 @@ public sealed class HelpSearchTests : IDisposable
     public void A_question_finds_its_page_among_the_first_results(string question, string page) =>
         Assert.Contains(
             "/newsroom/help" + page,
-            search.Find(question).Take(3).Select(hit => hit.Section.Url.Split('#')[0])
+            Search.Find(question).Take(3).Select(hit => hit.Section.Url.Split('#')[0])
         );
 
     [Fact]
     public void The_excerpt_of_a_table_is_its_row_with_the_words()
     {
-        var hit = search.Find("Audience__GiftsPerMonth").First(hit => hit.Section.PageTitle == "Settings");
+        var hit = Search.Find("Audience__GiftsPerMonth").First(hit => hit.Section.PageTitle == "Settings");
 
         Assert.StartsWith("Audience__GiftsPerMonth · whole number · 10", hit.Excerpt);
     }
@@ -44,11 +45,9 @@ public sealed class HelpSearchTests : IDisposable
     [InlineData("*?\"(")]
     [InlineData("پشتیبان")]
     public void Words_that_say_nothing_or_are_not_in_the_manual_find_nothing(string words) =>
-        Assert.Empty(search.Find(words));
+        Assert.Empty(Search.Find(words));
 
     [Fact]
     public void Of_a_pasted_log_the_beginning_is_searched() =>
-        Assert.NotEmpty(search.Find("backup " + string.Join(' ', Enumerable.Range(0, 2_000))));
-
-    public void Dispose() => search.Dispose();
+        Assert.NotEmpty(Search.Find("backup " + string.Join(' ', Enumerable.Range(0, 2_000))));
 }
