@@ -309,7 +309,7 @@ public sealed class PictureImporterTests : IDisposable
         );
     }
 
-    [Fact]
+    [Fact(Timeout = 60_000)]
     public async Task A_stalled_picture_server_delays_its_article_by_seconds_and_no_other_pictures()
     {
         network.Serve("/good.jpg", SamplePictures.Jpeg(400, 300));
@@ -341,6 +341,24 @@ public sealed class PictureImporterTests : IDisposable
         );
         // The third picture was not requested.
         Assert.Single(log.Lines, line => line.Contains("left alone for a minute", StringComparison.Ordinal));
+    }
+
+    [Fact(Timeout = 60_000)]
+    public async Task A_stalled_picture_server_delays_no_other_host_whatever_its_name()
+    {
+        var first = importer.ImportAsync("https://stalls.example/a.jpg", null, Gazette);
+        var second = importer.ImportAsync("https://stalls.example/b.jpg", null, Gazette);
+        await network.Stalled.WaitAsync();
+        await network.Stalled.WaitAsync();
+
+        for (var number = 0; number < 1_000; number++)
+        {
+            var imported = await importer.ImportAsync($"https://host-{number}.example/gone.jpg", null, Gazette);
+            Assert.Contains("404", imported.Reason);
+        }
+
+        network.EndOfStall.SetResult();
+        await Task.WhenAll(first, second);
     }
 
     [Fact(Timeout = 60_000)]

@@ -45,12 +45,7 @@ public sealed partial class PictureImporter(
         options.Value.DecodedAtOnce,
         Math.Max(1, options.Value.DecodedAtOnce - 1)
     );
-
-    // A fixed number of locks, which hosts share by their hash.
-    private readonly FairSemaphore[] hosts =
-    [
-        .. Enumerable.Range(0, 64).Select(_ => new FairSemaphore(options.Value.FetchesAtOncePerHost)),
-    ];
+    private readonly KeyedFairSemaphore hosts = new(options.Value.FetchesAtOncePerHost);
 
     /// <summary>Imports the picture at an address in an article. Never throws.</summary>
     public Task<PictureImportResult> ImportAsync(string address, FocalPoint? focus, Source source)
@@ -222,10 +217,11 @@ public sealed partial class PictureImporter(
         }
     }
 
-    private async Task<Result<FetchResponse>> FetchAsync(Uri address, string party)
+    private Task<Result<FetchResponse>> FetchAsync(Uri address, string party) =>
+        hosts.RunAsync(address.Host, party, () => FetchInTurnAsync(address, party));
+
+    private async Task<Result<FetchResponse>> FetchInTurnAsync(Uri address, string party)
     {
-        using var host = await hosts[(uint)address.Host.GetHashCode(StringComparison.OrdinalIgnoreCase) % hosts.Length]
-            .WaitAsync(party);
         using var place = await fetches.WaitAsync(party);
         if (cache.TryGetValue(address.Authority, out _))
             return new Problem(
