@@ -37,7 +37,7 @@ class Toolbar implements PluginView {
     private readonly host: TextHost,
   ) {
     this.all = listTools(host);
-    this.more = createIconButton('more', host.t('text.more'), () => this.showMenu(this.menu.dom.hidden));
+    this.more = createIconButton('more', host.t('text.more'), () => this.showMenu(!!this.menu.dom.hidden));
     setAttributes(this.more, { role: 'combobox', 'aria-haspopup': 'listbox', 'aria-expanded': 'false' });
     this.menu = new Listbox(host.t('text.more'), this.more);
     this.menu.dom.classList.add('text-popup');
