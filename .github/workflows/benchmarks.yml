@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 180
     # The benchmarks install nginx, Varnish and wrk from Debian, as root. They start servers in namespaces.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined --shm-size 1g --ulimit nofile=64000
     env:
       BROADSHEET_TEST_BACKING: /var/tmp/broadsheet-tests/backing

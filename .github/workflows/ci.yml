@@ -82,7 +82,7 @@ jobs:
     timeout-minutes: 120
     # The tests take Chromium and Prometheus from Debian. They start servers in namespaces and mount a tmpfs.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined --shm-size 1g --ulimit nofile=64000
     steps:
       - uses: actions/checkout@v6

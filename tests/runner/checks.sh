@@ -63,7 +63,7 @@ run_checks() {
   PATH=$PATH:${BROADSHEET_TEST_BACKING:-$BROADSHEET_TEST_CACHE/backing}/bin \
     run_lint workflows actionlint "No actionlint on PATH: install it, or micromamba."
   ! has node || eslint=tests/client/node_modules/.bin/eslint
-  run_lint javascript "$eslint" "No ESLint: install Node.js 20.19 or later, with npm."
+  run_lint javascript "$eslint" "No ESLint: install Node.js 26 or later, with npm."
 }
 
 check_modules() {
