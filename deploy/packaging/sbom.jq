@@ -11,8 +11,8 @@ def package(kind; name; version):
   "J2N": "Apache-2.0",
   "Lucene.Net": "Apache-2.0",
   "Lucene.Net.Analysis.Common": "Apache-2.0",
-  "Stripe.net": "Apache-2.0",
-  "UTF.Unknown": "MPL-1.1"
+  "SQLite": "blessing",
+  "Stripe.net": "Apache-2.0"
 } as $licences
 
 | [

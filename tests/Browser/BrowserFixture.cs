@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 using Xunit;
 
 // A class often waits for its page, so three keep two cores busy.
-[assembly: CollectionBehavior(MaxParallelThreads = 3)]
+[assembly: Xunit.v3.Parallelization(MaxThreads = 3)]
 [assembly: TestCaseOrderer(typeof(NameOrderer))]
 
 namespace Broadsheet.Tests.Browser;

@@ -32,7 +32,7 @@ build_tests() {
 compile_programs_ahead() {
   local publication=(deploy/AllInOne --use-current-runtime -p:PublishReadyToRun=true -p:RunAnalyzers=false -v quiet)
   local folder=$PWD/tests/out/programs fingerprint
-  fingerprint=$(find "deploy/AllInOne/bin/$configuration/net10.0" -type f -exec cksum {} + | sort)
+  fingerprint=$(find "deploy/AllInOne/bin/$configuration/net11.0" -type f -exec cksum {} + | sort)
   if [ "$(cat "$folder/build.txt" 2>/dev/null)" != "$fingerprint" ]; then
     announce "compiling the programs ahead"
     rm -rf "$folder"
@@ -60,7 +60,7 @@ start_program() {
   # run end the sites of a program too.
   BROADSHEET_TEST_LONG=1 BROADSHEET_TEST_LEVEL=$level \
     DOTNET_TC_CallCountThreshold=$calls DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
-    setsid "${program[@]}" -reporter verbose -xml "tests/out/$1.xml" >"tests/out/$1.txt" 2>&1 &
+    setsid "${program[@]}" -reporter verbose -result-xml "tests/out/$1.xml" >"tests/out/$1.txt" 2>&1 &
   running[$1]=$!
   started[$1]=$SECONDS
 }

@@ -23,8 +23,8 @@ list_suites() {
 # -trait, no -trait- and any -method. Rows of a theory have their own traits, so they are listed before the run.
 set_program() {
   local method
-  program=("tests/${projects[$1]}/bin/$configuration/net10.0/Broadsheet.Tests.${projects[$1]}")
-  [ -z "$module" ] || program=("tests/Modules/bin/$module/$configuration/net10.0/Broadsheet.Tests.Unit")
+  program=("tests/${projects[$1]}/bin/$configuration/net11.0/Broadsheet.Tests.${projects[$1]}")
+  [ -z "$module" ] || program=("tests/Modules/bin/$module/$configuration/net11.0/Broadsheet.Tests.Unit")
   [ -x "${program[0]}" ] || { echo "run: ${program[0]} is not built; leave out --no-build" >&2; exit 2; }
   program+=(-noColor -noLogo -noAutoReporters -preEnumerateTheories)
   case "$1:${BROADSHEET_TEST_SITE:+running}" in

@@ -83,7 +83,8 @@ internal sealed class PushDispatcher(
 
     protected override Task<bool> MayBeDueAsync(CancellationToken stopping) => watch.MayBeDueAsync(stopping);
 
-    private Task WaitAsync(Task work, TimeSpan limit) => Task.WhenAny(work, Task.Delay(limit, time));
+    private async Task WaitAsync(Task work, TimeSpan limit) =>
+        await work.WaitAsync(limit, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private bool IsOverdue(Sending sending) => time.Now() - sending.Due > Patience;
 

@@ -93,7 +93,7 @@ public static class ModuleSettingsApi
         IServiceProvider services
     )
     {
-        var known = Strict.GetTypeInfo(typeof(T)).Properties.ToDictionary(property => property.Name);
+        var known = Strict.GetTypeInfo<T>().Properties.ToDictionary(property => property.Name);
         var values = current.Read<JsonObject>() ?? [];
         foreach (var (name, value) in patch)
         {

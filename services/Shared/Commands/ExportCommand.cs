@@ -59,7 +59,7 @@ internal static class ExportCommand
                     progress.Show($"{Output.Count(++count, "article")} written");
                 }
                 progress.Clear();
-                await Console.Error.WriteLineAsync($"{Output.Count(count, "article")} exported.");
+                Console.Error.WriteLine($"{Output.Count(count, "article")} exported.");
                 // Without a file, the articles themselves are the JSON on the standard output.
                 if (parsed.GetValue(GlobalOptions.Json) && parsed.GetValue(file) is not null)
                     Output.WriteAsJson(new { articles = count });

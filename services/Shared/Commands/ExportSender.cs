@@ -61,7 +61,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         output.Exports.Add(job);
         if (job.State == ArchiveImport.Failed)
         {
-            await Console.Error.WriteLineAsync($"{path}: {job.Error}");
+            Console.Error.WriteLine($"{path}: {job.Error}");
             return false;
         }
         for (string? after = ""; after is not null; )

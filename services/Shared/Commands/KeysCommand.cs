@@ -85,7 +85,7 @@ internal static class KeysCommand
                     }
                     Console.WriteLine(key["key"]);
                     // Scripts read the key from the standard output.
-                    await Console.Error.WriteLineAsync(DescribeRights(key));
+                    Console.Error.WriteLine(DescribeRights(key));
                     return 0;
                 }
             ),

@@ -46,7 +46,7 @@ internal static class SiteCommand
                                 or HttpRequestException
                     )
                 {
-                    await Console.Error.WriteLineAsync(
+                    Console.Error.WriteLine(
                         exception is UnauthorizedAccessException
                             ? $"{exception.Message} Run the command as the owner of these files, or change their owner."
                             : exception.Message

@@ -39,7 +39,7 @@ internal sealed class SiteExportReceiver(SiteClient site, string? folder, int? p
         await ReportAsync(result, isJson);
         if (result.Overtaken == 0)
             return 0;
-        await Console.Error.WriteLineAsync(
+        Console.Error.WriteLine(
             "Articles that are not public changed during the export, so it may have one as a public post. "
                 + "Check those that the report names, or export again."
         );

@@ -84,6 +84,14 @@ public sealed class MailConnection : IAsyncDisposable
         {
             return SmtpReply.Interpret(reply.ErrorCode, (int)reply.StatusCode, reply.Message, recipient);
         }
+        catch (SmtpUtf8AddressException refusal)
+        {
+            // MailKit checks an international address itself, before it tells the relay anything.
+            return new(MailOutcome.Refused, $"The address is not valid for international mail ({refusal.Error}).")
+            {
+                MayConcernRecipient = true,
+            };
+        }
         catch (Exception failure) when (Classify(failure) is { } outcome)
         {
             Close();
@@ -141,10 +149,10 @@ public sealed class MailConnection : IAsyncDisposable
         }
         if (
             !Ascii.IsValid(message.To.Mailboxes.Single().LocalPart)
-            && !client.Capabilities.HasFlag(SmtpCapabilities.UTF8)
+            && !client.Capabilities.Contains(SmtpCapability.UTF8)
         )
             return new(MailOutcome.Refused, "The relay takes only addresses in ASCII.") { MayConcernRecipient = true };
-        await client.SendAsync(message, cancellation);
+        await client.TransferAsync(message, cancellation);
         return new(MailOutcome.Accepted);
     }
 

@@ -67,11 +67,11 @@ internal sealed class RelayClient : SmtpClient
             reply = await SendCommandAsync($"RCPT TO:<{recipient}>", cancellation);
         }
         var code = (int)reply.StatusCode;
-        return code < 400 ? null : SmtpReply.Interpret(step, code, reply.Response, recipient);
+        return code < 400 ? null : SmtpReply.Interpret(step, code, reply.ResponseText, recipient);
     }
 
-    protected override void OnRecipientAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-        IsTransferring = true;
+    public Task TransferAsync(MimeMessage message, CancellationToken cancellation) =>
+        SendAsync(new Transfer(this, message), cancellation);
 
     // Both faults count as an outage, so that mail waits until they are repaired.
     private async Task<IPAddress[]> ResolveEnteredAsync(SmtpRelay to, CancellationToken cancellation)
@@ -82,5 +82,11 @@ internal sealed class RelayClient : SmtpClient
         if (addresses is [])
             throw new IOException("It is in a private network that Ingestion__Fetch__AllowedNetworks does not list.");
         return addresses;
+    }
+
+    private sealed class Transfer(RelayClient client, MimeMessage message) : SmtpSendRequest(message)
+    {
+        public override void OnRecipientAccepted(MailboxAddress recipient, SmtpResponse response) =>
+            client.IsTransferring = true;
     }
 }

@@ -12,7 +12,7 @@ public static class NestedFields
     /// <summary>The paths of the first of them, such as <c>pictures[0].captoin</c>.</summary>
     public static IReadOnlyList<string> ListUnknown<T>(JsonElement body)
     {
-        var type = JsonSerializerOptions.Web.GetTypeInfo(typeof(T));
+        var type = JsonSerializerOptions.Web.GetTypeInfo<T>();
         var isObject = type.Kind == JsonTypeInfoKind.Object && body.ValueKind == JsonValueKind.Object;
         return [.. (isObject ? ListInRoot(type, body) : List(typeof(T), body, "")).Take(MaxCount)];
     }

@@ -30,7 +30,7 @@ public static class UnknownFields
     /// <summary>Notes the fields of a JSON body that a type lacks, at any depth.</summary>
     public static Problem? Note<T>(HttpContext context, JsonElement body)
     {
-        var type = JsonSerializerOptions.Web.GetTypeInfo(typeof(T));
+        var type = JsonSerializerOptions.Web.GetTypeInfo<T>();
         if (type.Kind != JsonTypeInfoKind.Object)
             return NoteSkipped(context, NestedFields.ListUnknown<T>(body));
         // Its handler sees the unknown fields, and decides.

@@ -72,6 +72,31 @@ public sealed class MailerTests : IDisposable
         Assert.Single(relay.ListTo("bo@example.org"));
     }
 
+    [Theory]
+    [InlineData("jörg@example.org", true, MailOutcome.Accepted)]
+    [InlineData("иван@пример.example", true, MailOutcome.Accepted)]
+    [InlineData("иван+news@example.org", true, MailOutcome.Accepted)]
+    [InlineData("田中.taro@example.org", true, MailOutcome.Accepted)]
+    [InlineData("jo\u0308rg@example.org", true, MailOutcome.Accepted)]
+    [InlineData("ada@bücher.example", false, MailOutcome.Accepted)]
+    [InlineData("jörg@example.org", false, MailOutcome.Refused)]
+    [InlineData("ada\u200B@example.org", true, MailOutcome.Refused)]
+    public async Task An_international_address_is_sent_to_or_refused_and_the_next_message_is_sent(
+        string address,
+        bool isRelayInternational,
+        MailOutcome outcome
+    )
+    {
+        relay.IsInternational = isRelayInternational;
+        await using var connection = TestMailer.Create(relay.Connection).CreateConnection();
+
+        var result = await connection.SendAsync(Letter with { To = address }, limit.Token);
+        await connection.SendAsync(Letter, limit.Token);
+
+        Assert.Equal(outcome, result.Outcome);
+        Assert.Equal(outcome == MailOutcome.Accepted ? 2 : 1, relay.Messages.Count);
+    }
+
     [Fact]
     public async Task A_closed_port_is_unreachable()
     {

@@ -35,6 +35,9 @@ public sealed class ScriptedRelay : IDisposable
     /// <summary>The messages after which a connection is answered with 421.</summary>
     public int MessagesPerConnection { get; set; } = int.MaxValue;
 
+    /// <summary>Whether the relay takes addresses outside ASCII (RFC 6531).</summary>
+    public bool IsInternational { get; set; }
+
     public int Port => ((IPEndPoint)listener.LocalEndpoint).Port;
 
     /// <summary>The passwords with which clients have signed in.</summary>
@@ -85,6 +88,7 @@ public sealed class ScriptedRelay : IDisposable
                 Passwords.Enqueue(Encoding.UTF8.GetString(Convert.FromBase64String(credentials)).Split('\0')[2]);
             reply = line[..4] switch
             {
+                "EHLO" when IsInternational => "250-ok\r\n250-8BITMIME\r\n250 SMTPUTF8",
                 "EHLO" => "250-ok\r\n250 AUTH PLAIN",
                 "AUTH" => await Reply("AUTH", "") ?? "235 welcome",
                 "DATA" => "354 go on",

@@ -59,7 +59,7 @@ public sealed class GeneratedClientTests(FilledListSite filled, ITestOutputHelpe
         Assert.All(warnings, warning => Assert.Contains(HarmlessWarning, warning));
         await RunDotnetAsync("build --no-restore --disable-build-servers -c Release -v quiet");
 
-        const string Program = "bin/Release/net10.0/Broadsheet.Tests.KiotaClient.dll";
+        const string Program = "bin/Release/net11.0/Broadsheet.Tests.KiotaClient.dll";
         await filled.Site.SettleAsync();
         AssertEveryListWasPaged(description, await RunDotnetAsync($"{Program} lists"));
         await RunDotnetAsync($"{Program} story");

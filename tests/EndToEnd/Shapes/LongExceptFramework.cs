@@ -15,7 +15,8 @@ public sealed class LongExceptFramework : XunitTestFramework
     /// <inheritdoc />
     protected override ITestFrameworkDiscoverer CreateDiscoverer(Assembly assembly) => new Discoverer(assembly);
 
-    private sealed class Discoverer(Assembly assembly) : XunitTestFrameworkDiscoverer(new XunitTestAssembly(assembly))
+    private sealed class Discoverer(Assembly assembly)
+        : XunitTestFrameworkDiscoverer(new XunitTestAssembly(assembly, configFilePath: null, uniqueID: null))
     {
         protected override ValueTask<bool> FindTestsForMethod(
             IXunitTestMethod testMethod,

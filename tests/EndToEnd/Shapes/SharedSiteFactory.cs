@@ -3,7 +3,8 @@ using Xunit;
 using Xunit.v3;
 
 // Sites spend much of their time waiting for the disk and for pauses of their jobs, so four keep two cores busy.
-[assembly: CollectionBehavior(typeof(Broadsheet.Tests.EndToEnd.Shapes.SharedSiteFactory), MaxParallelThreads = 4)]
+[assembly: CollectionBehavior(typeof(Broadsheet.Tests.EndToEnd.Shapes.SharedSiteFactory))]
+[assembly: Parallelization(MaxThreads = 4)]
 
 namespace Broadsheet.Tests.EndToEnd.Shapes;
 

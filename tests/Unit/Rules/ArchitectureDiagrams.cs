@@ -69,7 +69,9 @@ internal static class ArchitectureDiagrams
     public static string DrawCalls()
     {
         var diagram = new StringBuilder("flowchart LR\n");
-        var forwarded = Services.Keys.Where(name => Services[name].Any(module => module.Manifest.PublicPaths.Any()));
+        var forwarded = Services.Keys.Where(name =>
+            Services[name].Any(module => module.Manifest.PublicPaths.Count > 0)
+        );
         var byGateway = ListCallees(builder =>
         {
             GatewayService.Add(builder);

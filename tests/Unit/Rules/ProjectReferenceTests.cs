@@ -17,7 +17,7 @@ public sealed class ProjectReferenceTests
     {
         ["services/Shared/Contracts"] = ("", ""),
         ["services/Shared/Text"] = ("Contracts", "AngleSharp DiffPlex HtmlSanitizer"),
-        ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit UTF.Unknown YamlDotNet"),
+        ["services/Shared/Formats"] = ("Contracts Text", "AngleSharp MimeKit.Core UTF.Unknown YamlDotNet"),
         ["services/Shared/Themes"] = ("Contracts", ""),
         ["services/Shared/Imaging"] = ("", "$(NativeVips) NetVips"),
         ["services/Shared/S3"] = ("Contracts", "AWSSDK.S3 AWSSDK.SecurityToken"),
@@ -36,7 +36,7 @@ public sealed class ProjectReferenceTests
         ["services/Shared/Commands"] = ("Contracts Formats Localization S3 Themes", "System.CommandLine"),
         ["services/Shared/Clients"] = ("Contracts Hosting Site Themes", "Yarp.ReverseProxy"),
         ["services/Shared/Fetching"] = ("Contracts Hosting Site Text", ""),
-        ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit"),
+        ["services/Shared/Mail"] = ("Contracts Hosting Site", "MailKit MimeKit.Cryptography"),
         ["services/Shared/Content"] = ("Clients Contracts Fetching Formats Hosting Imaging Site Text", ""),
         ["services/Publication"] = (
             "Api Clients Content Contracts Fetching Formats Hosting Imaging Site Stores Text Themes Web",

@@ -193,7 +193,7 @@ public sealed class SearchServiceTests : IAsyncLifetime
         Assert.Equal("application/problem+json", invalid.Content.Headers.ContentType?.MediaType);
         Assert.Contains(
             "'page' must be",
-            JsonDocument.Parse(await invalid.Content.ReadAsStringAsync()).RootElement.GetProperty("detail").GetString()
+            JsonElement.Parse(await invalid.Content.ReadAsStringAsync()).GetProperty("detail").GetString()
         );
         using var valid = await client.GetAsync("/api/search?q=" + Uri.EscapeDataString("\"never found\""));
         Assert.Equal(HttpStatusCode.OK, valid.StatusCode);

@@ -12,7 +12,7 @@ const program = name =>
   join(
     root,
     name,
-    'bin/Release/net10.0',
+    'bin/Release/net11.0',
     `Broadsheet.${name === 'deploy/AllInOne' ? 'AllInOne' : name === 'gateway' ? 'Gateway' : name.slice(9)}.dll`,
   );
 

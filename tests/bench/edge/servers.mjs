@@ -231,7 +231,7 @@ export async function gateway(rendering, { core, tlsPort, settings = [], env = {
   const process_ = start(
     'dotnet',
     [
-      join(root, 'gateway/bin/Release/net10.0/Broadsheet.Gateway.dll'),
+      join(root, 'gateway/bin/Release/net11.0/Broadsheet.Gateway.dll'),
       '--urls',
       `http://127.0.0.1:${port}${tlsPort ? `;https://127.0.0.1:${tlsPort}` : ''}`,
       '--Data',
@@ -255,7 +255,7 @@ export async function oneProcess({ core, tlsPort, settings = [], samples = true,
   const process_ = start(
     'dotnet',
     [
-      join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll'),
+      join(root, 'deploy/AllInOne/bin/Release/net11.0/Broadsheet.AllInOne.dll'),
       '--urls',
       `http://127.0.0.1:${port}${tlsPort ? `;https://127.0.0.1:${tlsPort}` : ''}`,
       '--Data',

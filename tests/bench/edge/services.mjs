@@ -6,7 +6,7 @@ import { backing, launch, ready } from './platform.mjs';
 const services = ['Ingestion', 'Storage', 'Search', 'Rendering', 'Newsroom', 'Audience'];
 
 // The output of all-in-one has every program.
-export const builtPrograms = join(root, 'deploy/AllInOne/bin/Release/net10.0');
+export const builtPrograms = join(root, 'deploy/AllInOne/bin/Release/net11.0');
 
 export async function startServices(programs, moreSettings = {}) {
   const { rabbitmq, mongodb } = await backing('rabbitmq', 'mongodb');

@@ -85,7 +85,7 @@ async function startNginx(recorded) {
 
 async function startEmptyKestrel(path) {
   const [port, tlsPort] = [await freePort(), await freePort()];
-  const program = join(servers.root, 'tests/bench/edge/empty/bin/Release/net10.0/Broadsheet.Bench.EmptyKestrel.dll');
+  const program = join(servers.root, 'tests/bench/edge/empty/bin/Release/net11.0/Broadsheet.Bench.EmptyKestrel.dll');
   const urls = `http://127.0.0.1:${port};https://127.0.0.1:${tlsPort}`;
   const server = { process: servers.start('dotnet', [program, urls, files], { core: 0 }), port, tlsPort };
   await until('the empty app', async () => (await ask(server, path)).status === 200);

@@ -74,7 +74,7 @@ const program = (project, port, own, settings) => {
   return start(
     'dotnet',
     [
-      join(root, project, `bin/Release/net10.0/Broadsheet.${name[0].toUpperCase()}${name.slice(1)}.dll`),
+      join(root, project, `bin/Release/net11.0/Broadsheet.${name[0].toUpperCase()}${name.slice(1)}.dll`),
       '--urls',
       `http://127.0.0.1:${port}`,
       '--Data',

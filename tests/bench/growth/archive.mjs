@@ -12,7 +12,7 @@ import { KEY, article, ask, launch, publish, rest } from '../edge/platform.mjs';
 
 export const articlesPerDay = 1_000;
 export const patienceSeconds = 1_800;
-const storeTool = join(root, 'tests/bench/growth/bin/Release/net10.0/Broadsheet.Bench.Growth.dll');
+const storeTool = join(root, 'tests/bench/growth/bin/Release/net11.0/Broadsheet.Bench.Growth.dll');
 
 export const shortArticle = (at, guid) => ({
   ...article(at, { words: 1, guid }),

@@ -23,7 +23,7 @@ const settings = options(import.meta.url, {
   rounds: 15,
 });
 const goal = 1.2;
-const program = join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll');
+const program = join(root, 'deploy/AllInOne/bin/Release/net11.0/Broadsheet.AllInOne.dll');
 const data = folder('calendar');
 const month = '2001-05';
 const requestsPerRound = 10;

@@ -17,7 +17,7 @@ import { enforcesGoals, shortenInSmokeRun } from '../smoke/mode.mjs';
 
 const defaults = { small: 100_000, large: 1_000_000, stores: 'sqlite,mongodb', rounds: 31 };
 const { small, large, stores, rounds } = options(import.meta.url, defaults);
-const program = join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll');
+const program = join(root, 'deploy/AllInOne/bin/Release/net11.0/Broadsheet.AllInOne.dll');
 const settings = { 'Site:Accounts': true };
 const goal = 1.5;
 const warmUpRounds = shortenInSmokeRun(30);

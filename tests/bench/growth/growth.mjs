@@ -26,7 +26,7 @@ const settings = options(import.meta.url, {
   rounds: 15,
   only: '',
   data: '',
-  program: join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll'),
+  program: join(root, 'deploy/AllInOne/bin/Release/net11.0/Broadsheet.AllInOne.dll'),
 });
 const goal = 2;
 const spareRounds = 5;

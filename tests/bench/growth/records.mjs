@@ -120,7 +120,7 @@ async function measureBuild(store, program) {
   return times.map(sizes => sizes.map(median));
 }
 
-const builds = { 'this build': join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll') };
+const builds = { 'this build': join(root, 'deploy/AllInOne/bin/Release/net11.0/Broadsheet.AllInOne.dll') };
 if (baseline) builds.baseline = baseline;
 for (const store of stores.split(','))
   for (const [name, program] of Object.entries(builds)) {

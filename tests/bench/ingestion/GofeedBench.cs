@@ -28,7 +28,7 @@ internal static class GofeedBench
             JsonElement root;
             try
             {
-                root = JsonDocument.Parse(File.ReadAllText(expected)).RootElement;
+                root = JsonElement.Parse(File.ReadAllText(expected));
             }
             catch (JsonException)
             {

@@ -6,7 +6,7 @@ import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 export const root = new URL('../../../', import.meta.url).pathname;
-export const program = join(root, 'deploy/AllInOne/bin/Release/net10.0/Broadsheet.AllInOne.dll');
+export const program = join(root, 'deploy/AllInOne/bin/Release/net11.0/Broadsheet.AllInOne.dll');
 export const key = 'key-of-the-measurement-0123456789abcdef';
 export const sleep = ms => new Promise(done => setTimeout(done, ms));
 

@@ -41,7 +41,7 @@ const site = `http://127.0.0.1:${port}`;
 const program = spawn(
   'dotnet',
   [
-    join(root, 'deploy/AllInOne/bin', option('--configuration', 'Release'), 'net10.0/Broadsheet.AllInOne.dll'),
+    join(root, 'deploy/AllInOne/bin', option('--configuration', 'Release'), 'net11.0/Broadsheet.AllInOne.dll'),
     '--no-samples',
   ],
   {

@@ -94,7 +94,7 @@ async function measure(count, other) {
   writeFileSync(sample, got.sample.slice(0, -'.\r\n'.length), 'latin1');
 
   got = { count: 0 };
-  const program = join(root, 'tests/bench/mail/bin/Release/net10.0/Broadsheet.Bench.Mail.dll');
+  const program = join(root, 'tests/bench/mail/bin/Release/net11.0/Broadsheet.Bench.Mail.dll');
   const loop = start('dotnet', [program, sample, new URL(relay).port, count, connections, dkimKey].map(String));
   const beside = await measureReader(site.site, () => once(loop, 'exit'));
   if (got.count !== count) throw new Error(`The loop sent ${got.count} of ${count} mails.`);

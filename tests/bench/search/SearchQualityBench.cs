@@ -104,6 +104,6 @@ internal static class SearchQualityBench
         [
             .. File.ReadLines(Path.Combine(folder, file))
                 .Where(line => line.Length > 0)
-                .Select(line => JsonDocument.Parse(line).RootElement),
+                .Select(line => JsonElement.Parse(line)),
         ];
 }

@@ -33,7 +33,7 @@ const cleanUpSeconds = 10;
 const logLinesShown = 20;
 const logFolder = 'tests/out/bench';
 const root = join(import.meta.dirname, '../../..');
-const build = join(root, 'deploy/AllInOne/bin/Release/net10.0');
+const build = join(root, 'deploy/AllInOne/bin/Release/net11.0');
 const interruption = new AbortController();
 
 function exitWithErrors(code, messages) {

@@ -21,7 +21,7 @@ install('sqlite3');
 const files = readdirSync(photos)
   .filter(name => /\.jpe?g$/i.test(name))
   .map(name => readFileSync(join(photos, name)));
-const HOOK = join(root, 'tests/bench/wire/bin/Release/net10.0/Broadsheet.Bench.Wire.dll');
+const HOOK = join(root, 'tests/bench/wire/bin/Release/net11.0/Broadsheet.Bench.Wire.dll');
 // As in StartupHook.cs.
 const STEP_DAYS = 5;
 let written = 0;

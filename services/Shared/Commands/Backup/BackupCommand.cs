@@ -103,7 +103,7 @@ internal static class BackupCommand
         if (keep < 1)
             throw new CommandException("--keep must be at least 1.");
         if (site.Access.DataFolder is { } data && new LocalSite(data).Exists && IsInside(path, data))
-            await Console.Error.WriteLineAsync(
+            Console.Error.WriteLine(
                 $"{path} is inside the data folder, so the backup would be lost with the site. Keep it on another disk."
             );
         var started = Stopwatch.GetTimestamp();

@@ -85,7 +85,7 @@ internal static class BackupOrigin
         if (Uri.TryCreate(manifest.Site, UriKind.Absolute, out var url) && url != site.Address)
             record = AddressEvidence.CreateRecord(url, isConfigured: url.Host == present.Host);
         if (record?.IdBase is null && !present.IsLoopback && url != present)
-            await Console.Error.WriteLineAsync(
+            Console.Error.WriteLine(
                 $"The backup does not name its site's public address. If that was not {present}, links keep the "
                     + "old one and feed readers see each article again. To avoid that, name it in "
                     + "Site__FormerAddresses__0, and restore into an empty site."

@@ -144,9 +144,9 @@ internal static class RestoreCommand
         {
             progress.Clear();
             BackupCommand.WriteSummary(manifest, parsed, $"Restored only {string.Join(" and ", stores)}", []);
-            await Console.Error.WriteLineAsync("Repeat the takedowns, erasures and opt-outs since this backup.");
+            Console.Error.WriteLine("Repeat the takedowns, erasures and opt-outs since this backup.");
             if (await BackupOrigin.CompleteAsync(site, cancellation) is { } note)
-                await Console.Error.WriteLineAsync(note);
+                Console.Error.WriteLine(note);
             return 0;
         }
         var (isComplete, advice) = await RestorePublicationAsync(site, folder, manifest, log, local, cancellation);

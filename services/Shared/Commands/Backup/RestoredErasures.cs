@@ -27,7 +27,7 @@ internal static class RestoredErasures
         catch (CommandException exception)
         {
             // Its damage may be the very reason for restoring an earlier one.
-            await Console.Error.WriteLineAsync($"Later erasures are not applied: {exception.Message}");
+            Console.Error.WriteLine($"Later erasures are not applied: {exception.Message}");
             return;
         }
         var damaged = new List<string>();
@@ -43,9 +43,7 @@ internal static class RestoredErasures
             await SendPeopleAsync(site, part, lines, new(), cancellation);
         }
         if (damaged.Count > 0)
-            await Console.Error.WriteLineAsync(
-                "Some later erasures are not applied: the newest generation is damaged."
-            );
+            Console.Error.WriteLine("Some later erasures are not applied: the newest generation is damaged.");
     }
 
     /// <summary>Erases again, for the drafts, pictures and other records that the restore has brought.</summary>

@@ -41,7 +41,7 @@ public static class StreamSafeText
         {
             marks = IsMark(rune) ? marks + 1 : 0;
             if (marks <= MaxMarks)
-                kept.Append(rune.ToString());
+                kept.Append(rune);
         }
         return kept.ToString();
     }
