@@ -5,11 +5,20 @@ namespace Broadsheet.Audience.Feedback;
 /// <summary>Reads bounces (RFC 3464) and complaints (RFC 5965) that have arrived as mail.</summary>
 internal static class MimeReports
 {
+    // A sender without a domain must be read too, or it would count as a server's empty address.
+    private static readonly ParserOptions Options = new()
+    {
+        MaxHeaderLength = int.MaxValue,
+#pragma warning disable CS0618 // MimeKit has no other way to read such an address.
+        AllowAddressesWithoutDomain = true,
+#pragma warning restore CS0618
+    };
+
     /// <summary>Null for a delay, an absence note or a reply. A bounce in another format names no mail.</summary>
     /// <exception cref="FormatException">The bytes are no mail.</exception>
     public static DeliveryReport? Read(byte[] mail)
     {
-        using var report = MimeMessage.Load(new MemoryStream(mail));
+        using var report = MimeMessage.Load(Options, new MemoryStream(mail));
         var parts = report.BodyParts.ToList();
         var original = parts.OfType<MessagePart>().FirstOrDefault()?.Message?.MessageId;
         DateTimeOffset? time = report.Date == DateTimeOffset.MinValue ? null : report.Date;

@@ -24,11 +24,11 @@ public sealed class BounceNoticeTests
         await letter.SendAsync();
         await site.AdvanceAsync(TimeSpan.FromMinutes(2));
         await site.AdvanceAsync(TimeSpan.FromMinutes(2));
-        foreach (var sender in new[] { "MAILER-DAEMON", "ada" })
+        foreach (var sender in new[] { "MAILER-DAEMON@a.example", "ada@a.example", "root" })
             await ApiCall.SendAsync(
                 site,
                 "POST /_account/reports",
-                Encoding.UTF8.GetBytes($"From: {sender}@a.example\r\n\r\nSorry.")
+                Encoding.UTF8.GetBytes($"From: {sender}\r\n\r\nSorry.")
             );
 
         var page = WebUtility.HtmlDecode(await letter.Desk.GetPageAsync(TestNewsletter.Url));

@@ -56,10 +56,19 @@ public sealed class EmailKindTests
 
     [Theory]
     [InlineData("MAILER-DAEMON@mx.example", "Returned to sender", "delivery report")]
+    [InlineData("MAILER-DAEMON (Mail Delivery System)", "Returned to sender", "delivery report")]
     [InlineData("a@b.example", "Automatic reply: Quay opens", "automatic reply")]
     [InlineData("a@b.example", "Abwesenheitsnotiz: Quay opens", "automatic reply")]
     public void A_message_of_a_machine_is_refused(string from, string subject, string kind) =>
         Assert.Contains(kind, ReadProblem(Write(subject, Text, from: from)));
+
+    [Fact]
+    public void A_press_release_to_thousands_of_recipients_is_read()
+    {
+        var recipients = string.Join(",\n ", Enumerable.Range(0, 3000).Select(number => $"desk{number}@paper.example"));
+        var message = Write("Quay opens", Text).Replace("desk@paper.example", recipients);
+        Assert.Equal("Quay opens", Assert.Single(ReadAll(message).Items).Headline);
+    }
 
     [Fact]
     public void A_page_that_a_browser_saved_as_a_message_is_read_as_a_page()

@@ -27,6 +27,16 @@ internal static partial class EmailReader
     // Logos, links and legal notices can be so many times as long as a short message.
     private const int MaxFrameShare = 4;
 
+    // A press release may name thousands of recipients, and mail servers sign their reports without a domain.
+    private static readonly ParserOptions Options = new()
+    {
+        MaxMimeDepth = 20,
+        MaxHeaderLength = int.MaxValue,
+#pragma warning disable CS0618 // MimeKit has no other way to read such an address.
+        AllowAddressesWithoutDomain = true,
+#pragma warning restore CS0618
+    };
+
     /// <summary>Whether a text is a message: its first lines are header fields that only messages have.</summary>
     public static bool IsEmail(string text)
     {
@@ -54,11 +64,7 @@ internal static partial class EmailReader
         try
         {
             using var stream = new MemoryStream(content);
-            var parser = new MimeParser(
-                new ParserOptions { MaxMimeDepth = 20 },
-                stream,
-                isMailbox ? MimeFormat.Mbox : MimeFormat.Entity
-            );
+            var parser = new MimeParser(Options, stream, isMailbox ? MimeFormat.Mbox : MimeFormat.Entity);
             var messages = new List<Result<AgencyDocument>>();
             do messages.Add(Read(parser.ParseMessage(), depth: 0));
             while (!parser.IsEndOfStream && messages.Count < FeedReader.MaxItems);
@@ -284,7 +290,7 @@ internal static partial class EmailReader
         try
         {
             using var stream = new MemoryStream(TrimStart(content));
-            var message = MimeMessage.Load(new ParserOptions { MaxMimeDepth = 20 }, stream);
+            var message = MimeMessage.Load(Options, stream);
             return
                 message.To.Count == 0
                 && message.BodyParts.OfType<TextPart>().FirstOrDefault(part => part.IsHtml) is { } page
