@@ -72,8 +72,8 @@ x-build: &build
   context: .
   dockerfile: deploy/Dockerfile
   args:
-    DOTNET_SDK_IMAGE: ${DOTNET_SDK_IMAGE:-mcr.microsoft.com/dotnet/sdk:10.0}
-    DOTNET_RUNTIME_IMAGE: ${DOTNET_RUNTIME_IMAGE:-mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra}
+    DOTNET_SDK_IMAGE: ${DOTNET_SDK_IMAGE:-mcr.microsoft.com/dotnet/sdk:11.0}
+    DOTNET_RUNTIME_IMAGE: ${DOTNET_RUNTIME_IMAGE:-mcr.microsoft.com/dotnet/aspnet:11.0-resolute-chiseled-extra}
     DEBIAN_IMAGE: ${DEBIAN_IMAGE:-debian:13-slim}
 
 x-mail: &mail

@@ -1,8 +1,8 @@
 # The dev container: the SDK of global.json, ffmpeg, Chromium and Node.js, for x64 and arm64. CONTRIBUTING.md says how
 # to use it. To pin a base image, add its digest to the tag, as deploy/pin-images does.
-ARG DOTNET_SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0.401
+ARG DOTNET_SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:11.0.100
 # The image in which the GitHub workflow runs the tests. The SDK's own image is Ubuntu, whose Chromium needs Snap.
-ARG NODE_IMAGE=node:22-bookworm
+ARG NODE_IMAGE=node:26-bookworm
 
 FROM $DOTNET_SDK_IMAGE AS sdk
 

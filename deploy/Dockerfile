@@ -5,8 +5,8 @@
 # With --target transcoder it builds a second image, which also has ffmpeg and starts the Transcoder.
 # deploy/pin-images replaces the tags of the base images by digests. Any image with the ASP.NET runtime, ICU and time
 # zones can be the runtime image. This one has no shell and no package manager.
-ARG DOTNET_SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
-ARG DOTNET_RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
+ARG DOTNET_SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:11.0
+ARG DOTNET_RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:11.0-resolute-chiseled-extra
 ARG DEBIAN_IMAGE=debian:13-slim
 
 FROM --platform=$BUILDPLATFORM $DOTNET_SDK_IMAGE AS build
