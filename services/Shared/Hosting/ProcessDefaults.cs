@@ -114,18 +114,6 @@ public static class ProcessDefaults
         app.UseExceptionHandler();
         app.UseStatusCodePages();
         app.MapHealth();
-        // A background service that fails stops the process. The exit code must say so, or a supervisor would not
-        // restart it.
-        app.Lifetime.ApplicationStopping.Register(() =>
-        {
-            if (
-                app
-                    .Services.GetServices<IHostedService>()
-                    .OfType<BackgroundService>()
-                    .Any(service => service.ExecuteTask is { IsFaulted: true })
-            )
-                Environment.ExitCode = 1;
-        });
         return app;
     }
 
@@ -136,7 +124,8 @@ public static class ProcessDefaults
     public static void AddValidatedOptions<T>(this IHostApplicationBuilder builder, string section)
         where T : class
     {
-        builder.Services.AddOptions<T>().BindConfiguration(section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<T>().BindConfiguration(section).ValidateOnStart();
+        builder.Services.AddSingleton<IValidateOptions<T>, AnnotationValidator<T>>();
         builder.Services.AddSingleton(new SettingsSection(typeof(T), section));
     }
 }

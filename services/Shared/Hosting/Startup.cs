@@ -55,11 +55,11 @@ public static class Startup
             return 1;
         }
         StartFailureFile.Delete(app.Configuration);
-        app.WaitForShutdown();
+        var exitCode = WaitForExit(app);
         // A second process may have failed on this one's folder meanwhile, which is no reason any more.
         StartFailureFile.Delete(app.Configuration);
         app.DisposeAsync().AsTask().GetAwaiter().GetResult();
-        return Environment.ExitCode;
+        return exitCode;
     }
 
     /// <summary>
@@ -78,6 +78,22 @@ public static class Startup
     /// <inheritdoc cref="AddStartCheck(IHostApplicationBuilder, Action{IServiceProvider})"/>
     public static void AddStartCheck(this IServiceCollection services, Action<IServiceProvider> check) =>
         services.AddSingleton(new StartCheck(check));
+
+    // A background service that fails stops the process. The exit code must say so, or a supervisor would not restart
+    // it.
+    private static int WaitForExit(WebApplication app)
+    {
+        try
+        {
+            app.WaitForShutdown();
+            return Environment.ExitCode;
+        }
+        catch (Exception exception)
+        {
+            Console.Error.WriteLine($"Broadsheet has stopped with an error: {exception}");
+            return 1;
+        }
+    }
 
     private static IEnumerable<StartFailureExplanation> Explanations(WebApplicationBuilder? builder) =>
         builder?.Services.Select(service => service.ImplementationInstance).OfType<StartFailureExplanation>() ?? [];
