@@ -29,7 +29,7 @@ internal static class S3Connection
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
         };
-        return new AmazonS3Client(credentials, Configure(config, settings.Endpoint, settings.Region));
+        return new CompatibleS3Client(credentials, Configure(config, settings.Endpoint, settings.Region));
     }
 
     private static T Configure<T>(T config, string? endpoint, string region)
