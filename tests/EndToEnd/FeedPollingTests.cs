@@ -54,7 +54,7 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
         Assert.Equal(1, (await site.GetReceiptsAsync(second))["version"]!.GetValue<int>());
         using var old = await site.Reader.GetAsync(oldPath);
         Assert.Equal(301, (int)old.StatusCode);
-        Assert.Equal(await site.WaitForPathAsync(first), old.Headers.Location!.ToString());
+        Assert.Equal(await site.WaitForPathAsync(first), old.Headers.Location!.OriginalString);
 
         // The same items in another order under a new ETag: nothing is new.
         feed = CreateFeed(

@@ -168,7 +168,7 @@ public abstract partial class TestSite : IAsyncLifetime
     public async Task<string> WaitForPathAsync(string id) => await ExpectValueAsync($"a page of {id}", async () =>
         {
             using var link = await Reader.GetAsync($"/articles/{id}");
-            return link.StatusCode == HttpStatusCode.Found ? link.Headers.Location!.ToString() : null;
+            return link.StatusCode == HttpStatusCode.Found ? link.Headers.Location!.OriginalString : null;
         });
 
     /// <summary>Gets the body at a path as text.</summary>

@@ -121,7 +121,7 @@ public sealed class PageRoutesTests : RenderingServiceTestBase
         using var answer = await Reader.GetAsync(new Uri("https://site.example" + address));
         Assert.Equal(status, (int)answer.StatusCode);
         Assert.Equal(location is not null, answer.Headers.Location is not null);
-        Assert.StartsWith(location ?? "", answer.Headers.Location?.ToString() ?? "");
+        Assert.StartsWith(location ?? "", answer.Headers.Location?.OriginalString ?? "");
         if (status >= 400)
         {
             Assert.Equal("text/html", answer.Content.Headers.ContentType!.MediaType);
