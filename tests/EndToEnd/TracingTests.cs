@@ -65,6 +65,24 @@ public abstract class TracingTests(TestSite site, TraceCollector collector, para
     }
 
     [Fact]
+    public async Task Traces_have_neither_query_values_nor_the_address_and_browser_of_a_reader()
+    {
+        var exported = new ConcurrentQueue<string>();
+        collector.Received += message => exported.Enqueue(Encoding.Latin1.GetString(message));
+        var secret = Guid.NewGuid().ToString("N");
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"/search?q={secret}&traced=a={secret}");
+        request.Headers.Add("User-Agent", secret);
+
+        (await site.Reader.SendAsync(request)).Dispose();
+        await Poll.UntilAsync("the span of the search", () =>
+            Task.FromResult(exported.Any(spans => spans.Contains("&traced=")))
+        );
+
+        Assert.DoesNotContain(exported, spans => spans.Contains(secret));
+        Assert.DoesNotContain(exported, spans => spans.Contains("client.address"));
+    }
+
+    [Fact]
     public async Task Traces_have_neither_the_secrets_of_paths_nor_routine_reports()
     {
         var exported = new ConcurrentQueue<string>();

@@ -69,15 +69,12 @@ public static class Telemetry
                 traces
                     .AddSource(Source.Name, "MassTransit")
                     .AddAspNetCoreInstrumentation(http =>
-                    {
-                        http.Filter = context => !context.Request.Path.StartsWithSegments("/health");
-                        // Traces are stored, and nothing about readers may be.
-                        http.EnrichWithHttpRequest = (span, _) => span.SetTag("user_agent.original", null);
-                    })
-                    .AddHttpClientInstrumentation(http =>
-                        http.EnrichWithHttpRequestMessage = PathRedactor.RedactOutsideUrl
+                        http.Filter = context => !context.Request.Path.StartsWithSegments("/health")
                     )
-                    .AddProcessor<PathRedactor>()
+                    .AddHttpClientInstrumentation(http =>
+                        http.EnrichWithHttpRequestMessage = SpanRedactor.RedactOutsideUrl
+                    )
+                    .AddProcessor<SpanRedactor>()
             )
             .WithLogging(null, logs => logs.IncludeFormattedMessage = true)
             .UseOtlpExporter();

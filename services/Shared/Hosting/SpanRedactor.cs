@@ -4,12 +4,24 @@ using OpenTelemetry;
 
 namespace Broadsheet.Hosting;
 
-/// <summary>Takes the secrets in paths out of spans. The instrumentation does that only for queries.</summary>
-internal sealed class PathRedactor(ModuleCatalog modules) : BaseProcessor<Activity>
+/// <summary>
+/// Takes the secrets in paths and everything about readers out of spans, because traces are stored. The instrumentation
+/// hides only the values of queries.
+/// </summary>
+internal sealed class SpanRedactor(ModuleCatalog modules) : BaseProcessor<Activity>
 {
     private const string Redacted = "Redacted";
 
     private static readonly string[] UrlTags = ["url.path", "url.full"];
+
+    private static readonly string[] CallerTags =
+    [
+        "client.address",
+        "client.port",
+        "network.peer.address",
+        "network.peer.port",
+        "user_agent.original",
+    ];
 
     // A process may get a request for an optional service that it has not been told of.
     private readonly string[] prefixes =
@@ -31,6 +43,9 @@ internal sealed class PathRedactor(ModuleCatalog modules) : BaseProcessor<Activi
         foreach (var tag in UrlTags)
             if (data.GetTagItem(tag) is string url)
                 data.SetTag(tag, prefixes.Aggregate(url, Redact));
+        if (data.Kind == ActivityKind.Server)
+            foreach (var tag in CallerTags)
+                data.SetTag(tag, null);
     }
 
     private static string Redact(string url, string prefix)
