@@ -1,3 +1,4 @@
+using System.Text;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Outside;
@@ -107,15 +108,15 @@ public sealed class Mailer(
         var sender = EmailAddress.Parse(mail.Identity?.From) ?? From;
         var message = new MimeMessage
         {
-            From = { new MailboxAddress(ToLine(mail.Identity?.Name ?? site.Value.Name), sender) },
-            To = { new MailboxAddress(null, recipient) },
+            From = { CreateMailbox(ToLine(mail.Identity?.Name ?? site.Value.Name), sender) },
+            To = { CreateMailbox(null, recipient) },
             Subject = ToLine(mail.Subject),
             Date = time.Now(),
             MessageId = mail.Key is null ? MimeUtils.GenerateMessageId(domain) : $"{mail.Key}@{domain}",
             Body = new BodyBuilder { TextBody = mail.Text, HtmlBody = mail.Html }.ToMessageBody(),
         };
         if (EmailAddress.Parse(mail.Identity?.ReplyTo ?? options.Value.ReplyTo) is { } replyTo)
-            message.ReplyTo.Add(new MailboxAddress(null, replyTo));
+            message.ReplyTo.Add(CreateMailbox(null, replyTo));
         foreach (var line in isBulk ? options.Value.NewsletterHeaders : [])
         {
             var parts = line.Split(':', 2, StringSplitOptions.TrimEntries);
@@ -133,7 +134,7 @@ public sealed class Mailer(
         {
             // Set as it is, because a folded or encoded URL does not work in every mail program.
             var header = new Header(HeaderId.ListUnsubscribe, "");
-            header.SetRawValue(System.Text.Encoding.ASCII.GetBytes($" <{ToAscii(new(url))}>\r\n"));
+            header.SetRawValue(Encoding.ASCII.GetBytes($" <{ToAscii(new(url))}>\r\n"));
             message.Headers.Add(header);
             message.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
         }
@@ -141,6 +142,23 @@ public sealed class Mailer(
         message.Prepare(EncodingConstraint.SevenBit);
         Dkim?.Sign(message, domain);
         return message;
+    }
+
+    // MailKit sends to an address outside ASCII only in its normal form, with the domain in Unicode too (RFC 6532).
+    private static MailboxAddress CreateMailbox(string? name, string address)
+    {
+        var mailbox = new MailboxAddress(name, address);
+        if (!mailbox.IsInternational)
+            return mailbox;
+        try
+        {
+            return new(name, StreamSafeText.Normalise(mailbox.GetAddress(idnEncode: false), NormalizationForm.FormC));
+        }
+        catch (ArgumentException)
+        {
+            // It has no normal form, so MailKit will refuse it.
+            return mailbox;
+        }
     }
 
     // The other outcomes are about one message or one recipient.

@@ -81,6 +81,7 @@ public sealed class MailerTests : IDisposable
     [InlineData("ada@bücher.example", false, MailOutcome.Accepted)]
     [InlineData("jörg@example.org", false, MailOutcome.Refused)]
     [InlineData("ada\u200B@example.org", true, MailOutcome.Refused)]
+    [InlineData("ada\uFFFE@example.org", true, MailOutcome.Refused)]
     public async Task An_international_address_is_sent_to_or_refused_and_the_next_message_is_sent(
         string address,
         bool isRelayInternational,
