@@ -7,8 +7,8 @@ namespace Broadsheet.Transcoder.Programs;
 /// </summary>
 internal static class ChildProcess
 {
-    // .NET cannot tie a child to its parent. The shell kills the program when its input closes, which the system does
-    // even after kill -9. The arguments pass through "$@", so the shell never interprets them. Each line of
+    // On macOS, .NET cannot tie a child to its parent. The shell kills the program when its input closes, which the
+    // system does even after kill -9. The arguments pass through "$@", so the shell never interprets them. Each line of
     // the input names a signal for the program.
     private const string Supervisor = """
         exec 3<&0
