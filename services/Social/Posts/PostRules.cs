@@ -188,15 +188,19 @@ internal static class PostRules
         return killed.FirstPublished <= end ? End(post) with { Attempt = new(end, null) } : null;
     }
 
+    /// <summary>Whether a restored Telegram channel is about to get a post that no editor has ordered.</summary>
+    public static bool NeedsRestoreCheck(SocialPost post, ArticleState story, SocialAccount account) =>
+        account is { Network: SocialNetwork.Telegram, Restored: not null }
+        && post is { IsWanted: true, MayExist: false, Ordered: null }
+        && story.State == ArticleStates.Published;
+
     /// <summary>
-    /// Whether a Telegram channel may have a post of the article that a restore has lost. Without a date, a lost
-    /// article that is sent again looks like a new one.
+    /// Whether the article may be one that a restore has lost. Without a date, a lost article that is sent again looks
+    /// like a new one.
     /// </summary>
-    public static bool MayBeResent(SocialPost post, ArticleState story, SocialAccount account)
+    public static bool MayBeResent(ArticleState story, SocialAccount account)
     {
-        if (account.Network != SocialNetwork.Telegram || post is not { IsWanted: true, MayExist: false, Ordered: null })
-            return false;
-        if (story is not { HasAssumedDate: true, State: ArticleStates.Published })
+        if (story.HasAssumedDate != true)
             return false;
         // The gap of a restore lasts until the token is entered. A later gap is that of an outage.
         var resumed = account.GapStart <= account.Restored ? account.GapEnd : account.Restored;

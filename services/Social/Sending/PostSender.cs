@@ -141,13 +141,22 @@ internal sealed class PostSender(
 
     private async Task<SocialPost> ObserveAsync(SocialPost post, ArticleState story)
     {
-        var isInDoubt =
-            PostRules.MayBeResent(post, story, account) && !await sources.WouldBeFoundAsync(story.Article, lease);
+        var isInDoubt = PostRules.NeedsRestoreCheck(post, story, account) && await MayHaveLostPostAsync(story);
         return await ChangeUnlessWokenAsync(post, known =>
         {
             var now = time.Now();
             return PostRules.Observe(isInDoubt ? known with { Attempt = new(now, null) } : known, story, account, now);
         });
+    }
+
+    private async Task<bool> MayHaveLostPostAsync(ArticleState story)
+    {
+        if (await sources.WouldBeFoundAsync(story.Article, lease))
+            return false;
+        if (PostRules.MayBeResent(story, account))
+            return true;
+        // An article that is still waiting in the backup may have been released early, before the restore.
+        return await sources.WasHeldByAsync(story.Id, account.Restored, lease);
     }
 
     private async Task CreateAsync(SocialPost post, SocialBrief brief, RemotePost? replyTo)

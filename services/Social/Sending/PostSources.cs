@@ -14,6 +14,7 @@ namespace Broadsheet.Social.Sending;
 /// </summary>
 internal sealed class PostSources(
     StorageClient storage,
+    TimelineClient timelines,
     RenderingServiceClient rendering,
     AccountDirectory accounts,
     IOptions<SiteOptions> site
@@ -26,6 +27,13 @@ internal sealed class PostSources(
     {
         var story = await ReadAsync(storage.FindStateAsync(id, cancellation).OrNullIfMissingAsync());
         return story is null || story.Article.IsExpired() || story.Article.Id != id ? null : story;
+    }
+
+    /// <summary>Whether the article was already waiting for its release at a time.</summary>
+    public async Task<bool> WasHeldByAsync(string id, DateTimeOffset? time, CancellationToken cancellation)
+    {
+        var found = await ReadAsync(timelines.ListAsync([id], cancellation).RequireAsync());
+        return found.Exists(timeline => timeline.HeldSince <= time);
     }
 
     public Task<SocialBrief> CreateBriefAsync(Article article, CancellationToken cancellation) =>

@@ -28,6 +28,7 @@ internal static class ArticleTimelines
         return next with
         {
             Released = isReleased ? now : current?.Released,
+            HeldSince = GetHeldSince(current, next),
             BreakingSince = isMarked ? now : current?.BreakingSince,
             StoppedVersion = isStopped ? next.Article.Version : current?.StoppedVersion,
             IsFileImport = (current ?? next).IsFileImport,
@@ -49,12 +50,21 @@ internal static class ArticleTimelines
             Embargo = stored.Article.Embargo,
             IsFileImport = stored.IsFileImport,
             Released = stored.Released,
+            HeldSince = stored.WasPublic ? stored.HeldSince : stored.HeldSince ?? stored.StoredAt,
             BreakingSince = stored.BreakingSince,
             StoppedVersion = stored.StoppedVersion ?? 0,
             Plans = stored.Plans.ToDictionary(plan => plan.Id, plan => plan.Time),
             StoppedPlans = [.. stored.Plans.Where(plan => plan.Problem is not null).Select(plan => plan.Id)],
             AppliedPlans = stored.AppliedPlans ?? [],
         };
+
+    // A release replaces the time of storing without a new version, so the history does not keep it.
+    private static DateTimeOffset? GetHeldSince(StoredArticle? current, StoredArticle next)
+    {
+        if (current is { WasPublic: false, HeldSince: null } && next.StoredAt != current.StoredAt)
+            return current.StoredAt;
+        return current?.HeldSince;
+    }
 
     private static bool IsStopped(StoredArticle stored) =>
         stored is { Article.Status: ArticleStatus.Withdrawn, IsRecalled: false };

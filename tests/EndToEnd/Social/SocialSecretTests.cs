@@ -67,4 +67,35 @@ public sealed class SocialSecretTests
         await ApiCall.SendAsync(restored, $"PUT /api/social/accounts/{account.Id}", new { token = FakeNetwork.Token });
         await account.WaitForRemovalAsync(story.Id);
     }
+
+    [Fact]
+    public async Task A_restored_site_asks_before_it_posts_a_scheduled_article_of_its_backup_to_Telegram()
+    {
+        await using var site = new OneProcessSite();
+        await site.InitializeAsync();
+        await using var account = await TestAccount.StartAsync(site, "Telegram");
+        var story = new TestStory(site);
+        var embargo = site.Now.AddMinutes(20);
+        await story.PostAsync(new { embargo });
+        await site.SettleAsync();
+        var folder = Path.Combine(site.Folder, "backup");
+        Assert.Equal(0, (await CommandLine.RunAsync(site, "backup", folder)).ExitCode);
+        await story.SendAsync("PATCH", new { embargo = site.Now });
+        await account.WaitForAsync(story.Id);
+
+        await using var restored = new OneProcessSite();
+        await restored.InitializeAsync();
+        await restored.AdvanceAsync(TimeSpan.FromMinutes(5));
+        Assert.Equal(0, (await CommandLine.RunAsync(restored, "restore", folder)).ExitCode);
+        await account.ReconnectAsync(restored);
+        await restored.AdvancePastAsync(embargo);
+        await Poll.UntilAsync("the question for an editor", async () =>
+            (await ApiCall.SendAsync(restored, $"GET /api/social/articles/{story.Id}")).Text.Contains("\"Unknown\"")
+        );
+        Assert.Single(account.Network.Posts);
+
+        var fresh = new TestStory(restored);
+        await fresh.PostAsync(new { firstPublished = restored.Now });
+        await account.WaitForAsync(fresh.Id);
+    }
 }

@@ -336,6 +336,41 @@ public sealed class PostLifeTests : IAsyncLifetime
         Assert.Equal(4, Telegram.Posts.Count);
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_scheduled_article_that_came_out_early_is_not_posted_again_after_a_restore(bool isTelegramAlone)
+    {
+        if (isTelegramAlone)
+            await DisconnectAllButTelegramAsync();
+        var scheduled = article with { Embargo = article.FirstPublished.AddMinutes(30) };
+        await rig.StoreAsync(scheduled, ArticleStates.Embargoed);
+        var restore = await rig.BackUpAsync();
+        await rig.StoreAsync(article);
+        await restore();
+        await rig.RunAsync();
+        await rig.RunAsync(minutes: 30);
+        await rig.StoreAsync(scheduled);
+
+        Assert.Single(Telegram.Posts);
+        Assert.Equal(SocialState.Unknown, (await rig.ReadAsync(article.Id, Telegram)).State);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task After_a_restore_a_scheduled_article_is_posted_if_it_is_new_or_other_networks_lack_it(bool isNew)
+    {
+        if (isNew)
+            await DisconnectAllButTelegramAsync();
+        var scheduled = article with { Embargo = article.FirstPublished.AddMinutes(30) };
+        if (!isNew)
+            await rig.StoreAsync(scheduled, ArticleStates.Embargoed);
+        await (await rig.BackUpAsync())();
+        await rig.RunAsync();
+        await rig.StoreAsync(scheduled, ArticleStates.Embargoed);
+        await rig.RunAsync(minutes: 30);
+        await rig.StoreAsync(scheduled);
+
+        Assert.Equal(SocialState.Posted, (await rig.ReadAsync(article.Id, Telegram)).State);
+    }
+
     [Fact]
     public async Task After_a_restore_a_kill_report_allows_for_posts_that_were_sent_by_hand()
     {
@@ -472,6 +507,12 @@ public sealed class PostLifeTests : IAsyncLifetime
         await rig.StoreAsync(article);
 
         Assert.Equal(before, rig.World.RequestCount);
+    }
+
+    private async Task DisconnectAllButTelegramAsync()
+    {
+        foreach (var network in Networks.Except([Telegram]))
+            await rig.Get<AccountDesk>().DisconnectAsync(rig.GetId(network), default);
     }
 
     private void Cover(FakeNetwork network, string warning = "") =>

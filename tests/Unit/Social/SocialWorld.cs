@@ -62,7 +62,8 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
                 WasPublic = released is not null,
                 HasAssumedDate = Undated.Contains(article.Id),
             },
-            released
+            released,
+            known is null && !isPublic ? Time.Now() : known?.HeldSince
         );
     }
 
@@ -126,8 +127,14 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
                     );
                 break;
             case ["articles", "timelines"]:
+                var ids = await context.Request.ReadFromJsonAsync<string[]>();
+                var asked = Stories.Where(story => ids!.Contains(story.Key));
                 await response.WriteAsJsonAsync(
-                    Stories.Select(story => new ArticleTimeline(story.Key, "", 0) { Released = story.Value.Released })
+                    asked.Select(story => new ArticleTimeline(story.Key, "", 0)
+                    {
+                        Released = story.Value.Released,
+                        HeldSince = story.Value.HeldSince,
+                    })
                 );
                 break;
             case ["articles", var id, "state"] when Stories.TryGetValue(id, out var story):
@@ -151,7 +158,7 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
         }
     }
 
-    public sealed record Stored(ArticleState State, DateTimeOffset? Released);
+    public sealed record Stored(ArticleState State, DateTimeOffset? Released, DateTimeOffset? HeldSince);
 
     private sealed class Connection : IHttpRequestLifetimeFeature
     {
