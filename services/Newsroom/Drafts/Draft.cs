@@ -168,6 +168,9 @@ public sealed record Draft : ExtensibleRecord, IDocument
     /// <summary>Id of the person whose turn it is, <see cref="AnyEditor"/>, or null.</summary>
     public string? WaitsFor { get; init; }
 
+    /// <summary>Time at which it was begun; null if it was opened from an article, or is from 0.6 or earlier.</summary>
+    public DateTimeOffset? Created { get; init; }
+
     public DateTimeOffset Changed { get; init; }
     public string? ChangedBy { get; init; }
     public IReadOnlyList<DraftComment> Comments { get; init; } = [];

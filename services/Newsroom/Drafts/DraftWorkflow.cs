@@ -37,6 +37,7 @@ internal sealed class DraftWorkflow(
             Id = Idempotency.CreateId(request)[..16],
             OwnerId = actor.Id,
             OwnerName = actor.Name,
+            Created = time.Now(),
             IsPage = isPage,
             CopiedArticleId = copiedArticleId,
             SectionPath = actor.Sections?.Split(' ')[0]

@@ -33,6 +33,7 @@ internal static class ArticleTimelines
             StoppedVersion = isStopped ? next.Article.Version : current?.StoppedVersion,
             IsFileImport = (current ?? next).IsFileImport,
             HasAssumedDate = (current ?? next).HasAssumedDate,
+            Drafted = (current ?? next).Drafted,
             AppliedPlans = next.AppliedPlans ?? current?.AppliedPlans,
         };
     }
@@ -50,6 +51,7 @@ internal static class ArticleTimelines
             Embargo = stored.Article.Embargo,
             IsFileImport = stored.IsFileImport,
             Released = stored.Released,
+            Drafted = stored.Drafted,
             HeldSince = stored.WasPublic ? stored.HeldSince : stored.HeldSince ?? stored.StoredAt,
             BreakingSince = stored.BreakingSince,
             StoppedVersion = stored.StoppedVersion ?? 0,

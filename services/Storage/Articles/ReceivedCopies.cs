@@ -21,6 +21,7 @@ internal static class ReceivedCopies
             FirstPublicVersion = 0,
             IsFromSource = received.Origin?.By is null,
             HasAssumedDate = received.Origin?.HasAssumedDate,
+            Drafted = received.Origin?.Drafted,
             ChangedBy = GetSender(received),
             ChangeNote = received.Origin?.Note,
         };

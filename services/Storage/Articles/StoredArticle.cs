@@ -91,6 +91,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>See <see cref="ArticleTimeline.Released"/>.</summary>
     public DateTimeOffset? Released { get; init; }
 
+    /// <summary>See <see cref="ArticleTimeline.Drafted"/>.</summary>
+    public DateTimeOffset? Drafted { get; init; }
+
     /// <summary>See <see cref="ArticleTimeline.HeldSince"/>. Null while <see cref="StoredAt"/> is that time.</summary>
     public DateTimeOffset? HeldSince { get; init; }
 

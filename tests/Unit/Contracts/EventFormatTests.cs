@@ -219,6 +219,7 @@ public sealed class EventFormatTests
                     Sections = "news sport",
                     IsDesk = true,
                     IsUndated = true,
+                    Drafted = Noon,
                     Edit = new ReviewEdit
                     {
                         Original = Article with { Slug = "mayor" },

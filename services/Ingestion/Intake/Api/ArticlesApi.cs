@@ -1,3 +1,4 @@
+using System.Globalization;
 using Broadsheet.Api;
 using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
@@ -26,6 +27,12 @@ internal static class ArticlesApi
         "With `true`, new articles count as imported, and go to social accounts only by choice."
     );
 
+    private static readonly ApiParameter DraftedParameter = new(
+        "drafted",
+        "The time at which a new article was begun (RFC 3339). If that is after the site's last restore, its Telegram "
+            + "post does not wait for an editor. Not for NDJSON."
+    );
+
     public static void MapArticles(this RouteGroupBuilder api)
     {
         api.MapPost("/articles", PostAsync)
@@ -44,7 +51,7 @@ internal static class ArticlesApi
                     + "when it is stored and visible. The guid or text of a killed article gets 409. NDJSON gets "
                     + "status 200 and a result for each line."
             )
-            .WithMetadata(ImportParameter)
+            .WithMetadata(ImportParameter, DraftedParameter)
             .Versioned(VersionField)
             .WithMetadata(ApiParameter.IfNoneMatch)
             .Produces<AcceptedArticle>(202)
@@ -108,6 +115,14 @@ internal static class ArticlesApi
         if (!pending.Ok)
             return pending.Problem.ToHttpResult();
         var stated = pending.Value with { IsFromPerson = RequestActor.IsSignedInPerson(request) };
+        if (request.Query[DraftedParameter.Name] is [{ } text])
+        {
+            if (
+                !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            )
+                return new Problem("drafted: give a time like 2026-05-03T12:00:00Z.").ToHttpResult();
+            stated = stated with { Origin = (stated.Origin ?? new()) with { Drafted = at } };
+        }
         return await ArticleStatement.AcceptAsync(request, sent.Value!, stated);
     }
 

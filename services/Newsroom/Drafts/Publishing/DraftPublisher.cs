@@ -149,7 +149,8 @@ internal sealed class DraftPublisher(
             var isFreed = order.LiftsEmbargo && draft.OriginalId is not null;
             fields["guid"] = DraftChecker.GetGuid(draft);
             fields["embargo"] = time ?? (isFreed ? clock.Now() : null);
-            return await api.Articles.CreateAsync(fields);
+            // A draft of unknown age must not pass for a new one.
+            return await api.Articles.CreateAsync(fields, draft.Created ?? DateTimeOffset.UnixEpoch);
         }
         if (check.ReviewTag is { } tag)
             return await api.Articles.ReleaseAsync(current.Id, tag, time, fields.Count > 0 ? fields : null);

@@ -59,8 +59,8 @@ public sealed class ArticlesClient(IngestionClient api)
     public Task<Result<ArticlePreview>> PreviewAsync(JsonObject article, string? id) =>
         api.PostAsync<ArticlePreview>($"/api/preview{id:id}", article);
 
-    public Task<Result<WriteOutcome>> CreateAsync(JsonObject article) =>
-        api.PostAsync<WriteOutcome>($"/api/articles", article);
+    public Task<Result<WriteOutcome>> CreateAsync(JsonObject article, DateTimeOffset drafted) =>
+        api.PostAsync<WriteOutcome>($"/api/articles{drafted:drafted}", article);
 
     /// <summary>Applies a merge patch (RFC 7396).</summary>
     public Task<Result<WriteOutcome>> ChangeAsync(string id, JsonObject patch, int version) =>

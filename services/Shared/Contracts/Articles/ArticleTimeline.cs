@@ -14,6 +14,9 @@ public sealed record ArticleTimeline(string Id, string State, int Version)
     /// <summary>Time at which readers first got it, whatever its date; null for an import, or if unknown.</summary>
     public DateTimeOffset? Released { get; init; }
 
+    /// <summary>Time at which its draft was begun; null if its sender did not say.</summary>
+    public DateTimeOffset? Drafted { get; init; }
+
     /// <summary>Time at which its wait for the first release began; null if it had none, or if unknown.</summary>
     public DateTimeOffset? HeldSince { get; init; }
 

@@ -42,6 +42,9 @@ public sealed record CopyOrigin : ExtensibleRecord
     /// <summary>See <see cref="ArticleState.HasAssumedDate"/>.</summary>
     public bool? HasAssumedDate { get; init; }
 
+    /// <summary>See <see cref="ArticleTimeline.Drafted"/>.</summary>
+    public DateTimeOffset? Drafted { get; init; }
+
     /// <summary>See <see cref="ArticleTimeline.IsFileImport"/>.</summary>
     public bool? IsFileImport { get; init; }
 }
