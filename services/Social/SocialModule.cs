@@ -62,12 +62,19 @@ public sealed class SocialModule() : SiteModule(ModuleManifest.Find("social"))
         CancellationToken cancellation
     ) => services.GetRequiredService<PostReporter>().ListCopiesAsync(id, cancellation);
 
+    public override Task NoteRestoreAsync(IServiceProvider services, CancellationToken cancellation)
+    {
+        var now = services.GetRequiredService<TimeProvider>().Now();
+        return services.GetRequiredService<DocumentCollection<SiteRestore>>().SetAsync(new(now), cancellation);
+    }
+
     internal void AddComponents(IServiceCollection services)
     {
         // Parts of a backup are restored in reverse order, and no account may start without its posts.
         services.AddSavedConnections(Manifest.Service);
         services.AddDocuments(Manifest.Service, SocialAccount.Schema, RestoreAsync);
         services.AddDocuments(Manifest.Service, SocialPost.Schema);
+        services.AddDocuments(Manifest.Service, SiteRestore.Schema);
         services.AddSingleton<NetworkTransport>().AddSingleton<AccountDirectory>().AddSingleton<SocialPostStore>();
         services.AddSingleton<PostSources>();
         services.AddSingleton<AccountDesk>().AddSingleton<PostDesk>().AddSingleton<PostReporter>();

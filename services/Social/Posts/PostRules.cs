@@ -12,9 +12,6 @@ internal static class PostRules
 
     private const int FailuresBeforePerson = 3;
 
-    // The time that sources are given to send the articles again that a restore has lost.
-    private static readonly TimeSpan ResendPeriod = TimeSpan.FromDays(1);
-
     /// <summary>Notes a new version. Storage tells of an erased article only in this way.</summary>
     public static SocialPost Follow(SocialPost post, Article article)
     {
@@ -186,25 +183,6 @@ internal static class PostRules
         if (account.UnknownUntil is not { } end || post.MayExist || post.LastAbsent > end)
             return null;
         return killed.FirstPublished <= end ? End(post) with { Attempt = new(end, null) } : null;
-    }
-
-    /// <summary>Whether a restored Telegram channel is about to get a post that no editor has ordered.</summary>
-    public static bool NeedsRestoreCheck(SocialPost post, ArticleState story, SocialAccount account) =>
-        account is { Network: SocialNetwork.Telegram, Restored: not null }
-        && post is { IsWanted: true, MayExist: false, Ordered: null }
-        && story.State == ArticleStates.Published;
-
-    /// <summary>
-    /// Whether the article may be one that a restore has lost. Without a date, a lost article that is sent again looks
-    /// like a new one.
-    /// </summary>
-    public static bool MayBeResent(ArticleState story, SocialAccount account)
-    {
-        if (story.HasAssumedDate != true)
-            return false;
-        // The gap of a restore lasts until the token is entered. A later gap is that of an outage.
-        var resumed = account.GapStart <= account.Restored ? account.GapEnd : account.Restored;
-        return story.Article.Embargo is null && story.Article.FirstPublished <= resumed + ResendPeriod;
     }
 
     private static bool WasDueBy(DateTimeOffset? end, SocialPost post, ArticleState story)

@@ -141,7 +141,7 @@ internal sealed class PostSender(
 
     private async Task<SocialPost> ObserveAsync(SocialPost post, ArticleState story)
     {
-        var isInDoubt = PostRules.NeedsRestoreCheck(post, story, account) && await MayHaveLostPostAsync(story);
+        var isInDoubt = RestoreRules.NeedsCheck(post, story, account) && await MayHaveLostPostAsync(story);
         return await ChangeUnlessWokenAsync(post, known =>
         {
             var now = time.Now();
@@ -151,12 +151,13 @@ internal sealed class PostSender(
 
     private async Task<bool> MayHaveLostPostAsync(ArticleState story)
     {
-        if (await sources.WouldBeFoundAsync(story.Article, lease))
+        // The search on other networks warns only the channels that the backup has.
+        if (account.Restored is not null && await sources.WouldBeFoundAsync(story.Article, lease))
             return false;
-        if (PostRules.MayBeResent(story, account))
-            return true;
-        // An article that is still waiting in the backup may have been released early, before the restore.
-        return await sources.WasHeldByAsync(story.Id, account.Restored, lease);
+        if ((account.Restored ?? await sources.FindRestoreBeforeAsync(account.Since, lease)) is not { } restored)
+            return false;
+        var timeline = await sources.FindTimelineAsync(story.Id, lease);
+        return timeline is null || !RestoreRules.IsNew(story, timeline, account, restored);
     }
 
     private async Task CreateAsync(SocialPost post, SocialBrief brief, RemotePost? replyTo)

@@ -5,6 +5,7 @@ using Broadsheet.Site;
 using Broadsheet.Social.Accounts;
 using Broadsheet.Social.Networks;
 using Broadsheet.Social.Posts;
+using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Social.Sending;
@@ -17,6 +18,7 @@ internal sealed class PostSources(
     TimelineClient timelines,
     RenderingServiceClient rendering,
     AccountDirectory accounts,
+    DocumentCollection<SiteRestore> restores,
     IOptions<SiteOptions> site
 )
 {
@@ -29,11 +31,14 @@ internal sealed class PostSources(
         return story is null || story.Article.IsExpired() || story.Article.Id != id ? null : story;
     }
 
-    /// <summary>Whether the article was already waiting for its release at a time.</summary>
-    public async Task<bool> WasHeldByAsync(string id, DateTimeOffset? time, CancellationToken cancellation)
+    public async Task<ArticleTimeline?> FindTimelineAsync(string id, CancellationToken cancellation) =>
+        (await ReadAsync(timelines.ListAsync([id], cancellation).RequireAsync())).FirstOrDefault();
+
+    /// <summary>The time of the site's last restore, unless the channel was there already and kept its posts.</summary>
+    public async Task<DateTimeOffset?> FindRestoreBeforeAsync(DateTimeOffset connected, CancellationToken cancellation)
     {
-        var found = await ReadAsync(timelines.ListAsync([id], cancellation).RequireAsync());
-        return found.Exists(timeline => timeline.HeldSince <= time);
+        var restore = await restores.FindAsync(SiteRestore.OnlyId, cancellation);
+        return restore?.Time <= connected ? restore.Time : null;
     }
 
     public Task<SocialBrief> CreateBriefAsync(Article article, CancellationToken cancellation) =>

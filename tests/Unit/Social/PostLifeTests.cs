@@ -364,11 +364,48 @@ public sealed class PostLifeTests : IAsyncLifetime
             await rig.StoreAsync(scheduled, ArticleStates.Embargoed);
         await (await rig.BackUpAsync())();
         await rig.RunAsync();
+        if (isNew)
+            rig.World.Drafted[article.Id] = rig.World.Time.GetUtcNow();
         await rig.StoreAsync(scheduled, ArticleStates.Embargoed);
         await rig.RunAsync(minutes: 30);
         await rig.StoreAsync(scheduled);
 
         Assert.Equal(SocialState.Posted, (await rig.ReadAsync(article.Id, Telegram)).State);
+    }
+
+    [Theory, InlineData(1, SocialState.Unknown), InlineData(25, SocialState.Posted)]
+    public async Task For_a_day_after_a_restore_an_article_that_arrives_under_embargo_may_be_a_lost_one(
+        int hours,
+        SocialState expected
+    )
+    {
+        await DisconnectAllButTelegramAsync();
+        await (await rig.BackUpAsync())();
+        await rig.RunAsync();
+        await rig.RunAsync(minutes: hours * 60);
+        var end = rig.World.Time.GetUtcNow().AddDays(2);
+        var scheduled = article with { FirstPublished = end, Embargo = end };
+        await rig.StoreAsync(scheduled, ArticleStates.Embargoed);
+        await rig.RunAsync(minutes: 2 * 24 * 60);
+        await rig.StoreAsync(scheduled);
+
+        Assert.Equal(expected, (await rig.ReadAsync(article.Id, Telegram)).State);
+    }
+
+    [Fact]
+    public async Task A_draft_of_the_backup_that_is_published_again_days_after_a_restore_is_not_posted_twice()
+    {
+        await DisconnectAllButTelegramAsync();
+        rig.World.Drafted[article.Id] = rig.World.Time.GetUtcNow();
+        var restore = await rig.BackUpAsync();
+        await rig.StoreAsync(article);
+        await restore();
+        await rig.RunAsync();
+        await rig.RunAsync(minutes: 3 * 24 * 60);
+        await rig.StoreAsync(rig.CreateArticle());
+
+        Assert.Single(Telegram.Posts);
+        Assert.Equal(SocialState.Unknown, (await rig.ReadAsync(article.Id, Telegram)).State);
     }
 
     [Fact]

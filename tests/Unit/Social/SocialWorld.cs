@@ -34,6 +34,9 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
 
     public byte[] Picture { get; set; } = [1, 2, 3];
 
+    /// <summary>The times at which editors began the articles that come from drafts.</summary>
+    public Dictionary<string, DateTimeOffset> Drafted { get; } = [];
+
     public int RequestCount { get; private set; }
 
     /// <summary>The process dies as soon as this network's posts have changed.</summary>
@@ -134,6 +137,7 @@ internal sealed class SocialWorld : HttpMessageHandler, IHttpClientFactory
                     {
                         Released = story.Value.Released,
                         HeldSince = story.Value.HeldSince,
+                        Drafted = Drafted.TryGetValue(story.Key, out var drafted) ? drafted : null,
                     })
                 );
                 break;
