@@ -3,7 +3,7 @@ using Broadsheet.Stores.Documents;
 namespace Broadsheet.Social.Accounts;
 
 /// <summary>
-/// The time of the site's last restore. A channel that was connected after the backup has no record that could keep it.
+/// The time of the site's last restore. An account that was connected after the backup has no record to keep it.
 /// </summary>
 internal sealed record SiteRestore(DateTimeOffset Time) : ExtensibleRecord, IDocument
 {

@@ -3,19 +3,30 @@ using Broadsheet.Social.Accounts;
 namespace Broadsheet.Social.Posts;
 
 /// <summary>
-/// Tells which Telegram posts a restore may have lost, as pure functions. A bot cannot read its channel, so an editor
-/// decides about each article that is not known to be new.
+/// Tells which posts a restore may have lost, as pure functions. An article that is not known to be new is looked for
+/// on the network. A Telegram bot cannot read its channel, so there an editor decides.
 /// </summary>
 internal static class RestoreRules
 {
     // The time that sources are given to send the articles again that a restore has lost.
     private static readonly TimeSpan ResendPeriod = TimeSpan.FromDays(1);
 
-    /// <summary>Whether a Telegram channel is about to get a post that no editor has ordered.</summary>
-    public static bool NeedsCheck(SocialPost post, ArticleState story, SocialAccount account) =>
-        account.Network == SocialNetwork.Telegram
-        && post is { IsWanted: true, MayExist: false, Ordered: null }
-        && story.State == ArticleStates.Published;
+    // Only an account in the backup knows how old the backup was.
+    private static readonly TimeSpan LongestLoss = TimeSpan.FromDays(30);
+
+    /// <summary>Whether a post is about to be sent that no editor has ordered and nobody has looked for.</summary>
+    public static bool NeedsCheck(SocialPost post, ArticleState story, SocialAccount account)
+    {
+        // An account that is in the backup is searched once, for all its posts.
+        var isSearched =
+            account.Network != SocialNetwork.Telegram && (account.Restored is not null || post.LastAbsent is not null);
+        return !isSearched
+            && post is { IsWanted: true, MayExist: false, Ordered: null }
+            && story.State == ArticleStates.Published;
+    }
+
+    /// <summary>Stands for the request that the lost site may have sent.</summary>
+    public static PostAttempt CreateLostAttempt(DateTimeOffset restored) => new(restored - LongestLoss, null);
 
     /// <summary>Whether the article cannot have come out before the restore.</summary>
     public static bool IsNew(

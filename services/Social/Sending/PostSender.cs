@@ -73,12 +73,18 @@ internal sealed class PostSender(
 
         static SocialPost? Recover(SocialPost post, FoundPost found)
         {
-            var remote = found.Post with { TextHash = found.Text is null ? null : SocialAccount.Hash(found.Text) };
+            var remote = AddTextHash(found);
             if (Knows(post, remote) || (remote.IsReply && post.Root is null))
                 return null;
             return PostRules.Adopt(post, remote, null) with { IsChosen = true, IsEnded = false, IsReplacing = false };
         }
     }
+
+    private static RemotePost AddTextHash(FoundPost found) =>
+        found.Post with
+        {
+            TextHash = found.Text is null ? null : SocialAccount.Hash(found.Text),
+        };
 
     private static bool Knows(SocialPost post, RemotePost remote) => post.Remotes.Any(known => known.Id == remote.Id);
 
@@ -141,23 +147,22 @@ internal sealed class PostSender(
 
     private async Task<SocialPost> ObserveAsync(SocialPost post, ArticleState story)
     {
-        var isInDoubt = RestoreRules.NeedsCheck(post, story, account) && await MayHaveLostPostAsync(story);
+        var lost = RestoreRules.NeedsCheck(post, story, account) ? await FindLostAttemptAsync(story) : null;
         return await ChangeUnlessWokenAsync(post, known =>
-        {
-            var now = time.Now();
-            return PostRules.Observe(isInDoubt ? known with { Attempt = new(now, null) } : known, story, account, now);
-        });
+            PostRules.Observe(known with { Attempt = lost ?? known.Attempt }, story, account, time.Now())
+        );
     }
 
-    private async Task<bool> MayHaveLostPostAsync(ArticleState story)
+    private async Task<PostAttempt?> FindLostAttemptAsync(ArticleState story)
     {
         // The search on other networks warns only the channels that the backup has.
         if (account.Restored is not null && await sources.WouldBeFoundAsync(story.Article, lease))
-            return false;
+            return null;
         if ((account.Restored ?? await sources.FindRestoreBeforeAsync(account.Since, lease)) is not { } restored)
-            return false;
+            return null;
         var timeline = await sources.FindTimelineAsync(story.Id, lease);
-        return timeline is null || !RestoreRules.IsNew(story, timeline, account, restored);
+        var isNew = timeline is not null && RestoreRules.IsNew(story, timeline, account, restored);
+        return isNew ? null : RestoreRules.CreateLostAttempt(restored);
     }
 
     private async Task CreateAsync(SocialPost post, SocialBrief brief, RemotePost? replyTo)
@@ -282,7 +287,10 @@ internal sealed class PostSender(
         var since = new[] { attempt.Started, time.Now() }.Min() - ClockTolerance;
         var recent = await client.ListAsync(since, lease);
         if (recent.Find(one => FindArticleId(one) == post.ArticleId && !Knows(post, one.Post)) is { } found)
-            await posts.ChangeAsync(post, known => PostRules.Adopt(known, found.Post, attempt.Shown));
+        {
+            var remote = attempt.Shown is null ? AddTextHash(found) : found.Post;
+            await posts.ChangeAsync(post, known => PostRules.Adopt(known, remote, attempt.Shown));
+        }
         else if (isOver)
             await ChangeUnlessWokenAsync(post, known => PostRules.Forget(known, null, time.Now()));
         else

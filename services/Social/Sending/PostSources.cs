@@ -34,7 +34,7 @@ internal sealed class PostSources(
     public async Task<ArticleTimeline?> FindTimelineAsync(string id, CancellationToken cancellation) =>
         (await ReadAsync(timelines.ListAsync([id], cancellation).RequireAsync())).FirstOrDefault();
 
-    /// <summary>The time of the site's last restore, unless the channel was there already and kept its posts.</summary>
+    /// <summary>The time of the site's last restore, unless the account was there already and kept its posts.</summary>
     public async Task<DateTimeOffset?> FindRestoreBeforeAsync(DateTimeOffset connected, CancellationToken cancellation)
     {
         var restore = await restores.FindAsync(SiteRestore.OnlyId, cancellation);

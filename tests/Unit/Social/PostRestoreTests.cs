@@ -198,6 +198,25 @@ public sealed class PostRestoreTests : PostTests
         Assert.Single(Telegram.Posts);
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task An_account_that_the_backup_lacks_is_searched_before_a_lost_article_is_posted(bool wasPosted)
+    {
+        rig.World.Drafted[article.Id] = rig.World.Time.GetUtcNow();
+        var restore = await rig.BackUpAsync(hasAccounts: false);
+        if (wasPosted)
+            await rig.StoreAsync(article);
+        await rig.RunAsync(minutes: 24 * 60);
+        await restore();
+        await rig.ConnectAsync();
+
+        await rig.StoreAsync(rig.CreateArticle());
+
+        Assert.All([Mastodon, Bluesky], network => Assert.Single(network.Posts));
+        Assert.Equal([SocialState.Unknown, SocialState.Posted, SocialState.Posted], await ListStatesAsync());
+        await rig.StoreAsync(article, ArticleStates.Killed);
+        Assert.All([Mastodon, Bluesky], network => Assert.Empty(network.Posts));
+    }
+
     private async Task DisconnectAllButTelegramAsync()
     {
         foreach (var network in Networks.Except([Telegram]))

@@ -98,6 +98,11 @@ internal sealed class SocialRig : IAsyncDisposable
     public async Task StartAsync()
     {
         await RestartAsync();
+        await ConnectAsync();
+    }
+
+    public async Task ConnectAsync()
+    {
         foreach (var network in World.Networks)
         {
             var account = await Get<AccountDesk>().SaveAsync(null, CreateOrder(network), testsWriting: true, default);
@@ -152,7 +157,7 @@ internal sealed class SocialRig : IAsyncDisposable
     }
 
     /// <summary>Returns the function that restores the backup.</summary>
-    public async Task<Func<Task>> BackUpAsync(bool isSnapshot = false)
+    public async Task<Func<Task>> BackUpAsync(bool isSnapshot = false, bool hasAccounts = true)
     {
         var accounts = await Get<AccountDirectory>().Records.ScanAsync(default);
         var posts = await Get<SocialPostStore>().Records.ScanAsync(default);
@@ -170,6 +175,10 @@ internal sealed class SocialRig : IAsyncDisposable
                         ? Get<AccountDirectory>().Records.SetAsync(account, default)
                         : SocialModule.RestoreAsync(process!, account, default)
                 );
+            if (!hasAccounts)
+                await ForgetAccountsAsync();
+            if (!isSnapshot)
+                await new SocialModule().NoteRestoreAsync(process!, default);
             await RestartAsync();
         };
     }
@@ -196,6 +205,15 @@ internal sealed class SocialRig : IAsyncDisposable
         database.Dispose();
         World.Dispose();
         folder.Delete(recursive: true);
+    }
+
+    private async Task ForgetAccountsAsync()
+    {
+        foreach (var id in accountIds.Values)
+        {
+            await Get<AccountDesk>().DisconnectAsync(id, default);
+            await Get<AccountDirectory>().Records.RemoveAsync(id, default);
+        }
     }
 
     private PostDesk CreateDesk() =>
