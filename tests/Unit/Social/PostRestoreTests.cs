@@ -52,7 +52,10 @@ public sealed class PostRestoreTests : PostTests
                 network.AcceptedToken = "another";
             else
                 await desk.SaveAsync(rig.GetId(network), new() { Mode = PostingMode.Breaking }, false, default);
-        var (lost, fresh, dated, late) = (0, 1, 2, 3);
+        var lost = 0;
+        var fresh = 1;
+        var dated = 2;
+        var late = 3;
         rig.World.Undated.UnionWith(new[] { lost, fresh, late }.Select(number => rig.CreateArticle(number).Id));
         var restore = await rig.BackUpAsync();
         await rig.StoreAsync(rig.CreateArticle(lost));
