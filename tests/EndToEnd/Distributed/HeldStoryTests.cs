@@ -77,9 +77,13 @@ public sealed class HeldStoryTests(HeldStorySite site, ITestOutputHelper output)
         {
             await Task.WhenAll(stories.Zip(changes, TakeDownAsync));
             Assert.Equal(201, (await blog.SendAsync("POST /posts", new { body = "<p>Stored.</p>" })).Status);
-            var health = await site.GetTextAsync("/health/ready");
-            Assert.Contains("The broker is connected but delivers nothing", health);
-            Assert.Contains("\"busConnected\":false", await site.Operator.GetStringAsync("/api/status"));
+            // Each process probes the broker at its own moments, so one may notice seconds after another.
+            await Poll.UntilAsync("the gateway's warning", async () =>
+                (await site.GetTextAsync("/health/ready")).Contains("The broker is connected but delivers nothing")
+            );
+            await Poll.UntilAsync("the blocked broker in the status", async () =>
+                (await site.Operator.GetStringAsync("/api/status")).Contains("\"busConnected\":false")
+            );
             await Doctor.AssertSaysAsync(
                 site,
                 "has no working connection to the message broker",
