@@ -112,6 +112,10 @@ internal static class ArchitectureDiagrams
         {
             var builder = ProcessDefaults.CreateBuilder([]);
             builder.Configuration["Data"] = folder.FullName;
+            // The Transcoder looks for its programs when it is registered. Nothing is started here, so they are empty.
+            File.WriteAllBytes(Path.Combine(folder.FullName, "ffmpeg"), []);
+            File.WriteAllBytes(Path.Combine(folder.FullName, "ffprobe"), []);
+            builder.Configuration["Transcoder:Ffmpeg"] = Path.Combine(folder.FullName, "ffmpeg");
             foreach (var (index, name) in Services.Keys.Index())
                 builder.Configuration[$"Services:{name}"] = $"http://127.0.0.1:{index + 1}";
             builder.AddDefaults("test").AddSite().Logging.ClearProviders();
