@@ -22,10 +22,14 @@ internal sealed class WaitingWritesClient(IHttpClientFactory clients)
                 client.ConfigureForService(builder.Configuration, ServiceOptions.IngestionName);
                 client.Timeout = Timeout;
             })
-            .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { UseProxy = false });
+            .ConfigurePrimaryHttpMessageHandler(() =>
+                new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false }
+            );
     }
 
-    /// <exception cref="OutageException">Ingestion did not answer.</exception>
+    /// <exception cref="OutageException">
+    /// There was no answer, or any other than the list. A wrong URL must not pass for "nothing waits".
+    /// </exception>
     public async Task<WaitingWrites> ListAsync(WaitingWritesQuery query, CancellationToken cancellation)
     {
         try
@@ -33,14 +37,19 @@ internal sealed class WaitingWritesClient(IHttpClientFactory clients)
             using var response = await clients
                 .CreateClient(nameof(WaitingWritesClient))
                 .PostAsJsonAsync(WaitingWritesQuery.Path, query, JsonDefaults.Options, cancellation);
-            // During an upgrade, Ingestion may not have this endpoint yet.
-            if (response.StatusCode == HttpStatusCode.NotFound)
-                return WaitingWrites.None;
-            response.EnsureSuccessStatusCode();
-            return (await response.Content.ReadFromJsonAsync<WaitingWrites>(JsonDefaults.Options, cancellation))!;
+            if (response.StatusCode != HttpStatusCode.OK)
+                throw new HttpRequestException($"Services__Ingestion responds with {(int)response.StatusCode}.");
+            var waiting = await response.Content.ReadFromJsonAsync<WaitingWrites>(JsonDefaults.Options, cancellation);
+            return waiting is { Copies: not null, Orders: not null, InReview: not null }
+                ? waiting
+                : throw new JsonException("Services__Ingestion responds with something other than the waiting writes.");
         }
         catch (Exception exception)
-            when (exception is HttpRequestException or JsonException or OperationCanceledException
+            when (exception
+                    is HttpRequestException
+                        or JsonException
+                        or InvalidOperationException
+                        or OperationCanceledException
                 && !cancellation.IsCancellationRequested
             )
         {

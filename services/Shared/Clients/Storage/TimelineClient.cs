@@ -1,4 +1,3 @@
-using System.Net;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Clients.Storage;
@@ -9,7 +8,7 @@ public sealed class TimelineClient(IHttpClientFactory clients, TimeProvider time
 {
     private const int PageSize = 200;
 
-    /// <summary>The timelines of the known articles. A Storage of release 0.4 knows none.</summary>
+    /// <summary>The timelines of the known articles. Any other response is an outage, not an empty list.</summary>
     public async Task<Result<List<ArticleTimeline>>> ListAsync(IEnumerable<string> ids, CancellationToken cancellation)
     {
         var all = new List<ArticleTimeline>();
@@ -24,8 +23,6 @@ public sealed class TimelineClient(IHttpClientFactory clients, TimeProvider time
 
         async Task<Result<ArticleTimeline[]>> ReadAsync(HttpResponseMessage response)
         {
-            if (response.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
-                return Array.Empty<ArticleTimeline>();
             var content = response.EnsureSuccessStatusCode().Content;
             return (await content.ReadFromJsonAsync<ArticleTimeline[]>(JsonDefaults.Options, cancellation))!;
         }
