@@ -1,7 +1,6 @@
 using Broadsheet.Audience.Sendings;
 using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Rendering;
-using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Site;
@@ -21,7 +20,6 @@ internal sealed class PushPlanner(
     RestoreHold hold,
     PushDispatcher dispatcher,
     RenderingServiceClient rendering,
-    TimelineClient timelines,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
@@ -45,13 +43,9 @@ internal sealed class PushPlanner(
                     stopping
                 )
                 .RequireAsync();
-            var breaking = stories.Where(story => story.IsBreaking).Select(story => story.Id);
-            // Without Storage nothing is sent, and a later run finds these stories.
-            if (await timelines.ListAsync(breaking, stopping).OrNullIfUnavailableAsync() is not { } marked)
-                continue;
             // The dispatcher may look between two writes, so the earlier story must be there first.
             var news = stories
-                .Select(story => (Story: story, Due: GetDue(story, marked.Find(article => article.Id == story.Id))))
+                .Select(story => (Story: story, Due: GetDue(story)))
                 .Where(entry => entry.Due >= now - Window && !(entry.Story.AlertAt > now))
                 .OrderBy(entry => entry.Due);
             foreach (var (story, due) in news)
@@ -59,19 +53,11 @@ internal sealed class PushPlanner(
         }
     }
 
-    private static DateTimeOffset GetDue(NewStory story, ArticleTimeline? timeline)
+    // Breaking news counts from the same time as in the bar, so an alert that arrives late notifies nobody.
+    private static DateTimeOffset GetDue(NewStory story)
     {
-        var usual = GetUsualDue(story, timeline);
+        var usual = story.BreakingSince ?? story.Published;
         return story.AlertAt > usual ? story.AlertAt.Value : usual;
-    }
-
-    // Breaking news counts from its marking, unless it came with that mark from an archive.
-    private static DateTimeOffset GetUsualDue(NewStory story, ArticleTimeline? timeline)
-    {
-        if (timeline?.BreakingSince is not { } marked)
-            return story.Published;
-        var isArchived = marked == timeline.Released && marked - story.Published > DigestSchedule.MaxDelay;
-        return isArchived ? story.Published : marked;
     }
 
     // A story that turns into breaking news goes out again, to the devices that have no record of it yet.

@@ -102,6 +102,7 @@ internal sealed class AudienceRoutes(
                 .Select(article => new NewStory(article.Id, SectionLimit.ToPath(article.Section), article.Urgency == 1)
                 {
                     Published = article.FirstPublished,
+                    BreakingSince = article.BreakingSince,
                     AlertAt = article.Alert?.At,
                 })
         );

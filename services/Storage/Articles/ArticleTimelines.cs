@@ -9,13 +9,14 @@ internal static class ArticleTimelines
     // An alert that arrives later than this was marked by its source, as in the backlog of a new feed.
     private static readonly TimeSpan MaxDelivery = TimeSpan.FromMinutes(30);
 
-    /// <summary>The article with its <see cref="Article.BreakingSince"/>.</summary>
+    /// <summary>The article with its <see cref="Article.BreakingSince"/>, for the bar and notifications.</summary>
     public static Article AddMarking(StoredArticle stored)
     {
         var article = stored.Article;
         if (article.Urgency != 1 || stored.BreakingSince is not { } marked)
             return article;
-        var isBacklog = marked == stored.Released && marked - article.FirstPublished > MaxDelivery;
+        var due = article.Embargo > article.FirstPublished ? article.Embargo : article.FirstPublished;
+        var isBacklog = marked == stored.Released && marked - due > MaxDelivery;
         return isBacklog ? article : article with { BreakingSince = marked };
     }
 

@@ -164,7 +164,8 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         using var visitor = new NewsroomClient(own.Address);
         await visitor.SendFormAsync("/_account/push", [.. device.ListFields(), Breaking]);
         var published = own.Now.AddDays(-8);
-        await new TestStory(own).PostAsync(new { urgency = 1, firstPublished = published });
+        foreach (var age in new[] { TimeSpan.FromMinutes(31), TimeSpan.FromDays(1), TimeSpan.FromDays(8) })
+            await new TestStory(own).PostAsync(new { urgency = 1, firstPublished = own.Now - age });
         var story = new TestStory(own);
         await story.PostAsync(new { firstPublished = published });
         await own.SettleAsync();

@@ -11,6 +11,9 @@ public sealed record NewStory(string Id, string Section = "", bool IsBreaking = 
     /// <summary>Time of its first publication.</summary>
     public DateTimeOffset Published { get; init; }
 
+    /// <summary>Time from which it counts as breaking news; absent if it arrived late with that mark.</summary>
+    public DateTimeOffset? BreakingSince { get; init; }
+
     /// <summary>The time that an editor has set for its notification.</summary>
     public DateTimeOffset? AlertAt { get; init; }
 }
