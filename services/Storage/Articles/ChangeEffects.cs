@@ -17,6 +17,13 @@ internal static class ChangeEffects
         var sent = copy.Article;
         if (before.Article.Kill is not null)
             return new() { Refusal = ArticleDecision.DescribeKilled(before) };
+        if (RestrictionConflicts.IsOpen(after, sent.Id))
+            return new()
+            {
+                Notice =
+                    $"restrictedTo: not applied, because article {after.Id} has this text from another source, for "
+                    + $"other readers. An editor decides: /api/articles/{after.Id}/proposals",
+            };
         if (ReferenceEquals(before, after))
             return new()
             {

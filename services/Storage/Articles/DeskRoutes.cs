@@ -174,10 +174,10 @@ internal static class DeskRoutes
     )
     {
         var known = await Task.WhenAll(copies.Select(copy => editor.FindAsync(copy.Article.Id, cancellation)));
-        var killed = new Queue<StoredArticle?>(
-            await duplicates.FindKilledAsync([.. copies.Where((_, index) => known[index] is null)], cancellation)
+        var joined = new Queue<StoredArticle?>(
+            await duplicates.FindObstaclesAsync([.. copies.Where((_, index) => known[index] is null)], cancellation)
         );
-        return await Task.WhenAll(copies.Zip(known, (copy, stored) => DescribeAsync(copy, stored ?? killed.Dequeue())));
+        return await Task.WhenAll(copies.Zip(known, (copy, stored) => DescribeAsync(copy, stored ?? joined.Dequeue())));
 
         async Task<ChangeReport> DescribeAsync(ArticleReceived copy, StoredArticle? current)
         {

@@ -58,7 +58,7 @@ internal static class ReceivedCopies
             && CopyStamp.FromCopy(received, isFirst: false).CompareTo(current.Newest) <= 0
         )
             return stored;
-        received = OpenOrders.AssignTime(received, current);
+        received = RestrictionConflicts.KeepProposed(current, OpenOrders.AssignTime(received, current));
         // A kill may overtake a copy, which is then the text that a revival brings back.
         var isOvertaken = received.Article.Id == current.ShownId && received.ReceivedAt < current.KillOrdered;
         var next =
@@ -66,6 +66,8 @@ internal static class ReceivedCopies
                 ? KeepBeside(current, received, site, now)
             : received.Article.Id == current.ShownId ? ApplyShownCopy(current, received, now)
             : CopyRules.ApplyCopy(current, received, now);
+        if (next is not null)
+            next = RestrictionConflicts.Propose(current, next, received.Article.Id);
         // Also from a copy that is not shown: its old links must lead somewhere.
         if (next is not null && received.Article.FormerUrls is { } added && next.Has(received.Article.Id))
             next = next with

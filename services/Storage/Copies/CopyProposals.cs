@@ -123,7 +123,8 @@ internal static class CopyProposals
             From = current.Article,
             To = ReceivedCopies.ReplaceContent(current, proposal.Article),
             Fields = FindFields(proposal),
-            IsDesk = time is not null,
+            // The shown source's next update would remove the paywall marker of another source's copy.
+            IsDesk = time is not null || RestrictionConflicts.IsOpen(current, proposal.Article.Id),
         };
         return time is null
             ? ArticleEdits.ApplyChange(SetAnswered(current, proposal), change, now)

@@ -61,6 +61,7 @@ internal static class CopyRules
         {
             // A withdrawal carries no names, so the rank of the earlier copy stays.
             Rank = isWithdrawn ? previous?.Rank : SourceRank.FromCopy(received).Kept,
+            ProposalCount = previous?.ProposalCount ?? 0,
         };
         // The desk may change the article of any source that it names.
         var isTakeover = other.Named && !isWithdrawn && received.Origin is { IsDesk: true };
@@ -101,17 +102,15 @@ internal static class CopyRules
     }
 
     // At equal rank, the first source leads again when it publishes again. Another source leads only if no copy is
-    // published. A paywall counts before rank, because only the restricted copy has its marker.
+    // published. Rank never changes who may read an article that is on the site.
     private static bool ShouldLead(SourceCopy copy, StoredArticle current, bool isTakeover, DateTimeOffset now)
     {
         if (copy.Article.Status == ArticleStatus.Withdrawn || copy.IsStrange || copy.Article.Embargo > now)
             return false;
-        var (isRestricted, isOffSite) = (
-            copy.Article.RestrictedTo is [_, ..],
-            current.Article.Status == ArticleStatus.Withdrawn
-        );
-        if (!isTakeover && !isOffSite && isRestricted == (current.Article.RestrictedTo is null))
-            return isRestricted;
+        var isOffSite = current.Article.Status == ArticleStatus.Withdrawn;
+        var hasSameReaders = (copy.Article.RestrictedTo ?? []).SequenceEqual(current.Article.RestrictedTo ?? []);
+        if (!isTakeover && !isOffSite && !hasSameReaders)
+            return false;
         return isTakeover
             || copy.Standing.Outranks(current.Standing)
             || (!current.Standing.Outranks(copy.Standing) && (copy.Article.Id == current.Id || isOffSite));

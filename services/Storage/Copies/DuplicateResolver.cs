@@ -64,8 +64,11 @@ internal sealed class DuplicateResolver(
         return (await FindKilledOriginalAsync(received, signature, cancellation), conflict);
     }
 
-    /// <summary>For each new copy, the killed article that it would join, or null. Claims nothing.</summary>
-    public async Task<StoredArticle?[]> FindKilledAsync(
+    /// <summary>
+    /// For each new copy, the article that it would join if that is killed or has other readers, else null. Claims
+    /// nothing.
+    /// </summary>
+    public async Task<StoredArticle?[]> FindObstaclesAsync(
         IReadOnlyList<ArticleReceived> copies,
         CancellationToken cancellation
     )
@@ -81,15 +84,21 @@ internal sealed class DuplicateResolver(
                 {
                     foreach (var claim in claims.Where(claim => keys[index].Contains(claim.Key)))
                         if (
-                            await editor.FindAsync(claim.Holder, cancellation) is { Article.Kill: not null } killed
-                            && CopyRules.CanJoin(killed, copy.Article, time.Now())
+                            await editor.FindAsync(claim.Holder, cancellation) is { } holder
+                            && (holder.Article.Kill is not null || HasOtherReaders(holder, claim, copy))
+                            && CopyRules.CanJoin(holder, copy.Article, time.Now())
                         )
-                            return killed;
+                            return holder;
                     return await FindKilledOriginalAsync(copy, signatures[index], cancellation);
                 }
             )
         );
     }
+
+    private bool HasOtherReaders(StoredArticle holder, StoredClaim claim, ArticleReceived copy) =>
+        RestrictionConflicts.Exists(holder.Article, copy.Article)
+        && claim.Seen >= time.Now() - options.Value.CopiesWithin
+        && SectionLimit.Includes(copy.Origin?.Sections, holder.Article);
 
     // Another source's near copy must not undo a kill. The desk and the same source may replace a killed story by a
     // corrected one, which is a near copy too.

@@ -151,12 +151,12 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
     }
 
     [Fact]
-    public async Task A_restricted_copy_leads_and_the_free_ones_update_leaves_its_marker()
+    public async Task A_restricted_copy_waits_for_an_editor_and_the_free_ones_update_then_leaves_its_marker()
     {
         var story = new TestStory(Site);
         await story.SendWireAsync();
         await story.ReadAsync();
-        await story.PostAsync(
+        var sent = await story.PostAsync(
             new
             {
                 guid = "own " + story.Marker,
@@ -165,6 +165,14 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
                 restrictedTo = "paid",
             }
         );
+        await Site.SettleAsync();
+        Assert.Contains("An editor decides", sent["notice"]);
+        Assert.Null((await story.ReadAsync())["article.restrictedTo"]);
+        Assert.Contains(story.Marker, await Site.GetArticlePageAsync(sent["id"]!));
+        using var editor = await NewsroomClient.CreateAsync(Site);
+        Assert.Contains("Restrict to", await editor.GetPageAsync($"/newsroom/api/inbox/{story.Id}/proposal"));
+
+        await story.SendAsync($"POST /proposals/{sent["id"]}/take");
         await story.WaitForPageAsync(PaidStory.Offer);
 
         await story.SendWireAsync(new { headline = "Later " + story.Marker });
