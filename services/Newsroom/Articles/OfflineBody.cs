@@ -13,9 +13,7 @@ internal static class OfflineBody
     /// <summary>The body with a description in place of each picture, and with no text folded away.</summary>
     public static MarkupString Render(string? body, UiText text)
     {
-        var parsed = HtmlCleaner.Parse(body ?? "");
-        if (parsed.Value is not { } document)
-            return new(HtmlCleaner.ToParagraph(parsed.Problem!.Detail));
+        var document = HtmlCleaner.ParseCleaned(body ?? "");
         foreach (var picture in document.QuerySelectorAll("img"))
         {
             var description = document.CreateElement("span");

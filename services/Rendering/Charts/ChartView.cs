@@ -47,7 +47,7 @@ internal static class ChartView
 
     private static SafeHtml Draw(string stored, SafeHtml table, string language, UiStrings strings)
     {
-        var chart = ChartReader.ReadAll(HtmlCleaner.Parse(stored).Value!, language).Single();
+        var chart = ChartReader.ReadAll(HtmlCleaner.ParseCleaned(stored), language).Single();
         if (chart.Rows.All(row => row.Cells.All(cell => cell.Value is null)))
             return SafeHtml.Join([table, RenderNote(chart.Unit, chart.Source, strings)]);
         var isLines = chart.Kind == ChartKind.Lines;

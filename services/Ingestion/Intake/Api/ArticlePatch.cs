@@ -9,6 +9,7 @@ using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Site;
 using Broadsheet.Site.Urls;
 using Broadsheet.Text;
+using Broadsheet.Text.Html;
 
 namespace Broadsheet.Ingestion.Intake.Api;
 
@@ -156,6 +157,14 @@ internal static class ArticlePatch
         bool isPatch = false
     )
     {
+        // Nothing that is stored may stand in the way of a takedown.
+        if (fields is ["status"] && sent.Status == ArticleStatus.Withdrawn)
+            return new ArticleEdit
+            {
+                Version = current.Version,
+                Fields = fields,
+                Article = current with { Status = ArticleStatus.Withdrawn },
+            };
         if (isPatch && fields.Contains("slug") && PlainText.ToLine(sent.Slug) is { } words && Slug.Create(words) is "")
             return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.")
                 .WithCode("article.slug")
@@ -180,11 +189,11 @@ internal static class ArticlePatch
             Language = fields.Contains("language") ? sent.Language : null,
             // A withdrawn article must be whole too, because it may be published again.
             Status = ArticleStatus.Published,
-            // A flash from a feed has only a headline, which must not stop edits of other fields.
-            Body = current.Body.Length == 0 && !fields.Contains("body") ? "-" : UploadUrls.Resolve(sent.Body, site),
+            Body = fields.Contains("body") ? UploadUrls.Resolve(sent.Body, site) : null,
         };
+        var storedBody = fields.Contains("body") ? null : KeepBody(current, needsText: fields.Contains("language"));
         return ArticleNormalizer
-            .ToArticle(draft, ClientDefaults.Create(site, draft.SourceName), now, changes)
+            .ToArticle(draft, ClientDefaults.Create(site, draft.SourceName), now, changes, storedBody)
             .Then<ArticleEdit>(cleaned => new ArticleEdit
             {
                 Version = current.Version,
@@ -193,6 +202,16 @@ internal static class ArticlePatch
                     Members[name](article, cleaned with { Status = sent.Status, Notes = notes })
                 ),
             });
+    }
+
+    // The stored body is the site's own output, so the limits on input do not apply to it.
+    private static CleanBody KeepBody(Article current, bool needsText)
+    {
+        // A flash from a feed has only a headline, which must not stop edits of other fields.
+        var html = current.Body.Length == 0 ? "-" : current.Body;
+        if (!needsText)
+            return new(html, null);
+        return new(html, HtmlCleaner.ExtractText(HtmlCleaner.ParseCleaned(html).Body!, separatesBlocks: true));
     }
 
     private static JsonObject ToJson(ArticleRequest article) =>

@@ -48,7 +48,7 @@ internal static class DraftChecklist
             && draft is { ArticleId: null, IsPage: false }
         )
             yield return new(text["check.body"], "body", true);
-        foreach (var item in CheckLimits(article, text).Concat(CheckBody(article, language, text)))
+        foreach (var item in CheckLimits(article, text).Concat(CheckBody(article, draft.Origin, language, text)))
             yield return item;
         if (draft.Comments.Count(comment => comment is { Parent: null, IsResolved: false }) is > 0 and var open)
             yield return new(text["check.comments", open], "comments", false);
@@ -94,12 +94,19 @@ internal static class DraftChecklist
         }
     }
 
-    private static IEnumerable<ChecklistItem> CheckBody(JsonObject article, string language, UiText text)
+    private static IEnumerable<ChecklistItem> CheckBody(
+        JsonObject article,
+        DraftOrigin? origin,
+        string language,
+        UiText text
+    )
     {
         var body = DraftArticle.GetText(article["body"]) ?? "";
-        var parsed = ReadingBudget.Run(ParsingBudget, () =>
-            HtmlCleaner.Parse(body.Length > Limits[2].Length ? "" : body)
-        );
+        // The limits on input do not apply to a body that the site has already.
+        var isStored = origin is not null && body == DraftArticle.GetText(DraftArticle.Parse(origin.Article)["body"]);
+        var parsed = isStored
+            ? Result.Success(HtmlCleaner.ParseCleaned(body))
+            : ReadingBudget.Run(ParsingBudget, () => HtmlCleaner.Parse(body.Length > Limits[2].Length ? "" : body));
         if (parsed.Value is not { } page)
         {
             yield return new(text.Translate(parsed.Problem!).Detail, "body", true);

@@ -44,11 +44,13 @@ public static class ArticleNormalizer
     /// <param name="defaults">Values for members that the draft lacks.</param>
     /// <param name="now">Present time, for times that the draft lacks.</param>
     /// <param name="changes">Gets a sentence for each part of the content that is left out or cut.</param>
+    /// <param name="storedBody">A body that was cleaned before, which takes the place of the draft's.</param>
     public static Result<Article> ToArticle(
         ArticleDraft draft,
         SourceDefaults defaults,
         DateTimeOffset now,
-        List<string>? changes = null
+        List<string>? changes = null,
+        CleanBody? storedBody = null
     )
     {
         draft = Schedule(draft, now, changes);
@@ -76,12 +78,17 @@ public static class ArticleNormalizer
             changes?.Add($"slug: written as {slug}.");
 
         var hasTextId = string.IsNullOrWhiteSpace(draft.Guid) && address is null;
-        var cleaned = HtmlCleaner.Clean(
-            draft.Body,
-            draft.BodyBase ?? address ?? defaults.Address,
-            hasTextId,
-            keepsMissingAlt: draft.IsVerbatim
-        );
+        var cleaned = storedBody is not null
+            ? Result.Success(storedBody)
+            : HtmlCleaner.Clean(
+                draft.Body,
+                draft.BodyBase ?? address ?? defaults.Address,
+                hasTextId,
+                keepsMissingAlt: draft.IsVerbatim
+            );
+        // A takedown needs only the article's id.
+        if (!cleaned.Ok && withdrawn && !hasTextId)
+            cleaned = new CleanBody("", null) { Changes = [$"body: left out. {cleaned.Problem.Detail}"] };
         if (!cleaned.Ok)
             return cleaned.Problem;
         var body = WithoutHeadline(cleaned.Value.Html, headline);

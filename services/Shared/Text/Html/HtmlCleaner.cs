@@ -240,6 +240,12 @@ public static partial class HtmlCleaner
         return FindLimitViolation(document.DocumentElement) is { } problem ? problem : Result.Success(document);
     }
 
+    /// <summary>
+    /// Parses a body that <see cref="Clean"/> has written. The limits on input do not apply: cleaning adds the end tags
+    /// that a sender left out, so an accepted body may exceed them.
+    /// </summary>
+    public static IHtmlDocument ParseCleaned(string html) => Parser.Value!.ParseDocument(html.AsMemory());
+
     /// <summary>The visible text of a piece of HTML, as one line.</summary>
     public static string? ExtractText(string? html)
     {
