@@ -18,7 +18,8 @@ internal static class KillReportApi
                 "Poll it after a kill until `isComplete` is true. A social post with `needsPerson` stays until "
                     + "somebody deletes it. An article that is not killed gets 404. A process that has stopped "
                     + "reporting counts as `done` after three minutes, because it then serves nothing that it cannot "
-                    + "verify. Webhooks are `done` once the kill is queued for each."
+                    + "verify. Webhooks are `done` once the kill is queued for each. A `translation` is `done` "
+                    + "when its own report is complete."
             )
             .ProducesProblem(404);
 
@@ -37,6 +38,6 @@ internal static class KillReportApi
                 $"Article {state.Value.Article.Id} is not killed.",
                 StatusCodes.Status404NotFound
             ).ToHttpResult();
-        return TypedResults.Ok(await reports.ReadAsync(state.Value, cancellation));
+        return TypedResults.Ok(await reports.ReadWithTranslationsAsync(state.Value, cancellation));
     }
 }

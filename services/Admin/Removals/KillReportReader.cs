@@ -32,6 +32,28 @@ internal sealed partial class KillReportReader(
 
     private readonly ConcurrentDictionary<string, DateTimeOffset> repeatedAt = new(StringComparer.Ordinal);
 
+    /// <summary>The report with a target for each translation that readers have had, also of a translation.</summary>
+    public async Task<KillReport> ReadWithTranslationsAsync(ArticleState killed, CancellationToken cancellation)
+    {
+        var report = await ReadAsync(killed, cancellation);
+        var targets = report.Targets.ToList();
+        // Articles may name each other as their originals.
+        HashSet<string> visited = [killed.Id];
+        var originals = new Queue<string>(visited);
+        while (originals.TryDequeue(out var id))
+        {
+            var page = await storage.ListTranslationsAsync(id, cancellation).RequireAsync();
+            foreach (var translation in page.Articles.Where(listed => visited.Add(listed.Id)))
+            {
+                originals.Enqueue(translation.Id);
+                if (translation.IsUnreleased != true && translation.State != ArticleStates.Withdrawn)
+                    targets.Add(await ReadTranslationAsync(translation.Id, cancellation));
+            }
+        }
+        return report with { Targets = targets };
+    }
+
+    /// <summary>The report for the article alone.</summary>
     public async Task<KillReport> ReadAsync(ArticleState killed, CancellationToken cancellation)
     {
         var (id, now) = (killed.Article.Id, time.Now());
@@ -72,6 +94,13 @@ internal sealed partial class KillReportReader(
             await RepeatAsync(id, now, cancellation);
         var outside = await OutsideTargets.ListAsync(services, id, cancellation);
         return report with { Targets = [.. report.Targets, .. outside] };
+    }
+
+    private async Task<RemovalTarget> ReadTranslationAsync(string id, CancellationToken cancellation)
+    {
+        var state = await storage.FindStateAsync(id, cancellation).RequireAsync();
+        var own = state.Article.Kill is null ? null : await ReadAsync(state, cancellation);
+        return KillTracker.CreateTranslation(state.Article, own);
     }
 
     private async Task RepeatAsync(string id, DateTimeOffset now, CancellationToken cancellation)

@@ -124,6 +124,19 @@ internal static class KillTracker
             processes.Where(process => process.Service == service).Max(process => (DateTimeOffset?)process.ReportedAt);
     }
 
+    /// <summary>The target for a translation, from its own report; that is null if it is not killed.</summary>
+    public static RemovalTarget CreateTranslation(Article translation, KillReport? report)
+    {
+        var removedAt = report?.IsComplete == true ? report.Targets.Max(target => target.RemovedAt) : null;
+        var needsPerson = report is null || report.Targets.Any(target => target.NeedsPerson == true);
+        return CreateShared(RemovalTarget.Translation, removedAt) with
+        {
+            ArticleId = translation.Id,
+            Language = translation.Language,
+            NeedsPerson = needsPerson ? true : null,
+        };
+    }
+
     /// <summary>A target that all processes of a service share.</summary>
     public static RemovalTarget CreateShared(string service, DateTimeOffset? removedAt) =>
         new(service, null, removedAt is null ? RemovalTarget.Waiting : RemovalTarget.Done, removedAt, null);

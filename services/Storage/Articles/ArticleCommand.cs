@@ -92,6 +92,9 @@ internal abstract record ArticleCommand
     public sealed record FollowRetraction(string OriginalId, ArticleNote? From, ArticleNote? To)
         : FollowOriginal(OriginalId);
 
+    /// <summary>The original, which may itself be a translation, was killed or revived.</summary>
+    public sealed record FollowKill(StoredArticle Source) : FollowOriginal(Source.Id);
+
     /// <summary>Another article was pinned at this place.</summary>
     public sealed record DisplacePin(int Place) : ArticleCommand;
 

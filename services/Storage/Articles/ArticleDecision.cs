@@ -146,6 +146,7 @@ internal static class ArticleDecision
             HoldTranslation hold => TranslationHold.Apply(stored, hold),
             FollowRestriction follow => RestrictionRules.Follow(stored, follow),
             FollowRetraction follow => TranslationRetraction.Follow(stored, follow, now),
+            FollowKill follow => TranslationKill.Follow(stored, follow.Source, now),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
             ApplyDue due => ArticleSchedule.ApplyDue(stored, due.ClearUntil, now),
             _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),

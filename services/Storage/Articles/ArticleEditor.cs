@@ -194,7 +194,8 @@ internal sealed partial class ArticleEditor(
         await Task.WhenAll(others.Select(translation => ExecuteOrSkipAsync(translation.Id, follow, cancellation)));
     }
 
-    private Task<IReadOnlyList<StoredArticle>> ListTranslationsAsync(string id, CancellationToken cancellation)
+    /// <summary>The articles that name this one as their original.</summary>
+    public Task<IReadOnlyList<StoredArticle>> ListTranslationsAsync(string id, CancellationToken cancellation)
     {
         var key = FilterKey.ForTerms(["original:" + id])[0];
         var newest = new ListPosition(DateTimeOffset.MaxValue, "", IsNewestFirst: true);

@@ -93,6 +93,7 @@ internal static class ArticleOrders
         return current.Change(article with { Kill = order.Kill }, order.By, order.Reason) with
         {
             KillOrdered = order.OrderedAt,
+            KilledWithOriginal = null,
             Newest = current.Article.Kill is null ? current.Newest : FindNewest(current),
         };
     }

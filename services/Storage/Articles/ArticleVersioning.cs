@@ -27,6 +27,7 @@ internal static class ArticleVersioning
         if (command is not null)
             wanted = WaitingWriteRules.ApplyTakedowns(wanted, command, site, now);
         wanted = TranslationHold.Follow(current, wanted, command);
+        wanted = TranslationKill.Inherit(current, wanted, command, now);
         wanted = wanted with
         {
             Article = TranslationRetraction.Inherit(current?.Article, wanted.Article, command?.OriginalState?.Article),

@@ -57,27 +57,68 @@ internal sealed class ExecuteOrder(
     )
     {
         var order = command.Ordered;
-        if (order.Revive)
-        {
-            if (await guard.TryPrepareAsync(command, current, cancellation) is not { } revival)
-                return Deferred;
-            command = revival;
-        }
+        var prepared = order.Revive
+            ? await guard.TryPrepareRevivalAsync(command, order, current, cancellation)
+            : command;
+        if (prepared is null)
+            return Deferred;
         // Copies of a killed article must find it for ever, so its keys are claimed before it is gone.
         if (order.Kill is not null)
             await duplicates.KeepKeysAsync(current, cancellation);
-        var executed = await editor.ExecuteAsync(current.Id, command, cancellation);
+        var executed = await editor.ExecuteAsync(current.Id, prepared, cancellation);
         if (!executed.Ok)
             return executed.Problem;
         if (order.Kill is not null && executed.Value.Before.Revision != current.Revision)
             await duplicates.KeepKeysAsync(executed.Value.After, cancellation);
+        // Also if nothing has changed: a repeated order finishes what a crash has left. The sender may go away.
+        var after = executed.Value.After;
+        if (order.Pin is null && !await TryChangeTranslationsAsync(after.Id, after, order, [after.Id]))
+            return Deferred;
         if (order.Pin?.Place is not null)
             await MoveDisplacedPinsAsync(cancellation);
-        return executed.Value.After.ToReceipt() with
+        return after.ToReceipt() with
         {
             ReceiptId = order.ReceiptId,
             ReceivedAs = current.Id == order.ArticleId ? null : order.ArticleId,
         };
+    }
+
+    // False if a revival must wait. Articles may name each other as their originals, so each is visited once.
+    private async Task<bool> TryChangeTranslationsAsync(
+        string originalId,
+        StoredArticle source,
+        ArticleOrdered order,
+        HashSet<string> visited
+    )
+    {
+        var listed = await editor.ListTranslationsAsync(originalId, CancellationToken.None);
+        var translations = listed.Where(translation => visited.Add(translation.Id)).ToList();
+        var followed = await Task.WhenAll(translations.Select(one => TryFollowAsync(one, source, order)));
+        var isDone = !followed.Contains(null);
+        foreach (var translation in followed.OfType<StoredArticle>())
+        {
+            // A translation that stays killed keeps its own translations killed.
+            var next = translation.Article.Kill is null ? source : translation;
+            isDone &= await TryChangeTranslationsAsync(translation.Id, next, order, visited);
+        }
+        return isDone;
+    }
+
+    private async Task<StoredArticle?> TryFollowAsync(
+        StoredArticle translation,
+        StoredArticle source,
+        ArticleOrdered order
+    )
+    {
+        ArticleCommand? command = new ArticleCommand.FollowKill(source);
+        if (source.Article.Kill is null && translation.KilledWithOriginal is not null)
+            command = await guard.TryPrepareRevivalAsync(command, order, translation, CancellationToken.None);
+        if (command is null)
+            return null;
+        var followed = (await editor.ExecuteAsync(translation.Id, command, CancellationToken.None)).Value?.After;
+        if (followed?.KilledWithOriginal is not null)
+            await duplicates.KeepKeysAsync(followed, CancellationToken.None);
+        return followed ?? translation;
     }
 
     private async Task MoveDisplacedPinsAsync(CancellationToken cancellation)

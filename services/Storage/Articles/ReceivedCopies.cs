@@ -61,9 +61,10 @@ internal static class ReceivedCopies
         received = RestrictionConflicts.KeepProposed(current, OpenOrders.AssignTime(received, current));
         // A kill may overtake a copy, which is then the text that a revival brings back.
         var isOvertaken = received.Article.Id == current.ShownId && received.ReceivedAt < current.KillOrdered;
+        // Nothing orders a translation's copies against the kill and the revival of its original.
+        var isKilled = current is { Article.Kill: not null, KilledWithOriginal: null };
         var next =
-            (current.Article.Kill is not null && !isOvertaken) || (current.IsKeptByDesk && !isDesk)
-                ? KeepBeside(current, received, site, now)
+            (isKilled && !isOvertaken) || (current.IsKeptByDesk && !isDesk) ? KeepBeside(current, received, site, now)
             : received.Article.Id == current.ShownId ? ApplyShownCopy(current, received, now)
             : CopyRules.ApplyCopy(current, received, now);
         if (next is not null)

@@ -63,32 +63,30 @@ internal sealed partial class ReleaseGuard
         if (await TryAskAsync(question, cancellation) is not { } waiting)
             return null;
         var command = new ArticleCommand.Receive(copy) { Waiting = waiting };
-        if (
-            current?.WasPublic == true
-            || (copy.Article.TranslationOf ?? current?.Article.TranslationOf) is not { } link
-        )
+        if (current?.IsPublic == true || (copy.Article.TranslationOf ?? current?.Article.TranslationOf) is not { } link)
             return command;
         var originals = await TryListOriginalsAsync(link.Id, copy.ReceivedAt, cancellation);
         return originals is null ? null : command with { OriginalState = Forecast(originals) };
     }
 
-    /// <summary>The command for a revival, with the writes that wait; null if they are unknown.</summary>
-    public async Task<ArticleCommand.Order?> TryPrepareAsync(
-        ArticleCommand.Order revival,
+    /// <summary>The command for a revival, with what waits for the article and its original; null if unknown.</summary>
+    public async Task<ArticleCommand?> TryPrepareRevivalAsync(
+        ArticleCommand revival,
+        ArticleOrdered order,
         StoredArticle current,
         CancellationToken cancellation
     )
     {
-        var question = new Question(current.Id, current, revival.Ordered.OrderedAt)
-        {
-            OwnReceipt = revival.Ordered.ReceiptId,
-        };
-        return await TryAskAsync(question, cancellation) is { } waiting ? revival with { Waiting = waiting } : null;
+        var question = new Question(current.Id, current, order.OrderedAt) { OwnReceipt = order.ReceiptId };
+        if (await TryAskAsync(question, cancellation) is not { } waiting)
+            return null;
+        var originals = await TryListOriginalsAsync(current.Article.TranslationOf?.Id, order.OrderedAt, cancellation);
+        return originals is null ? null : revival with { Waiting = waiting, OriginalState = Forecast(originals) };
     }
 
     /// <summary>
-    /// Whether Storage has applied all that Ingestion has accepted for an article, and for the original of a new
-    /// translation. False if that is unknown.
+    /// Whether Storage has applied all that Ingestion has accepted for an article, and for the original of a
+    /// translation that is off the site. False if that is unknown.
     /// </summary>
     /// <param name="stored">The article.</param>
     /// <param name="due">The time since which its release has waited.</param>
@@ -99,7 +97,7 @@ internal sealed partial class ReleaseGuard
         var waiting = await TryAskAsync(question, cancellation);
         if (waiting is null || waiting.HasAny())
             return false;
-        if (stored is not { WasPublic: false, Article.TranslationOf: { } link })
+        if (stored is not { IsPublic: false, Article.TranslationOf: { } link })
             return true;
         var originals = await TryListOriginalsAsync(link.Id, due, cancellation);
         return originals is not null && originals.TrueForAll(original => !original.Waiting.HasAny());
@@ -122,7 +120,7 @@ internal sealed partial class ReleaseGuard
             var stored = await store.FindAsync(id, cancellation);
             originals.Add(new(stored, waiting));
             var article = waiting.Copies is [.., var last] ? last.Article : null;
-            id = stored?.WasPublic == true ? null : (article?.TranslationOf ?? stored?.Article.TranslationOf)?.Id;
+            id = stored?.IsPublic == true ? null : (article?.TranslationOf ?? stored?.Article.TranslationOf)?.Id;
         }
         return originals;
     }

@@ -58,6 +58,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>Time of the last order to kill or revive the article.</summary>
     public DateTimeOffset? KillOrdered { get; init; }
 
+    /// <summary>Time of the order that killed its original, if it is killed for that reason alone.</summary>
+    public DateTimeOffset? KilledWithOriginal { get; init; }
+
     /// <summary>The status that the article had when it was killed; null if it is not killed.</summary>
     public ArticleStatus? StatusBeforeKill { get; init; }
 

@@ -76,14 +76,17 @@ internal static class WaitingWriteRules
         if (FindRestriction(wanted, (command as ArticleCommand.Receive)?.Copy, waiting, now) is [_, ..] levels)
             wanted = wanted with { Article = wanted.Article with { RestrictedTo = levels } };
         var end = waiting.Copies.Where(copy => copy.Article.Id == wanted.ShownId).Max(copy => copy.Article.Embargo);
-        // A revival is the first publication of an article that was killed before it came out.
-        if (command is ArticleCommand.Order && !wanted.WasPublic && end > now && !(wanted.Article.Embargo >= end))
+        // A revival is the first publication of a text that was killed before it came out.
+        var isRevival = command is ArticleCommand.Order or ArticleCommand.FollowKill;
+        var mayBeUnseen = !wanted.WasPublic || wanted.Article.Embargo is not null;
+        if (isRevival && mayBeUnseen && end > now && !(wanted.Article.Embargo >= end))
             wanted = wanted with { Article = wanted.Article with { Embargo = end } };
         // Until its embargo ends, the writes can take their turns.
         if (wanted.Article.Embargo > now)
             return wanted;
+        // A killed article would set a withdrawal aside, so that is left to its revival.
         foreach (var copy in waiting.Copies.Where(copy => copy.Article.Status == ArticleStatus.Withdrawn))
-            if (wanted.Article.Status == ArticleStatus.Published && wanted.Has(copy.Article.Id))
+            if (wanted.Article is { Status: ArticleStatus.Published, Kill: null } && wanted.Has(copy.Article.Id))
                 wanted = ReceivedCopies.Apply(wanted, copy, site, now);
         foreach (var order in waiting.Orders.Where(order => order.Kill is not null))
             wanted = ArticleOrders.Apply(wanted, order, now);

@@ -47,7 +47,11 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
 
         await site.SettleAsync();
         Assert.Equal(flag, (await SendAsync(site, $"GET /api/articles/{id}"))["originalChange"]);
-        Assert.Equal(flag is not null, (await editor.GetPageAsync("/newsroom?view=outdated")).Contains(id));
+        // A killed translation is off the site, so nobody needs to update it.
+        Assert.Equal(
+            flag is not (null or "killed"),
+            (await editor.GetPageAsync("/newsroom?view=outdated")).Contains(id)
+        );
     }
 
     [Fact]
@@ -61,6 +65,36 @@ public sealed class TranslationTests(TranslationTests.BilingualSite fixture)
         await draft.PublishAsync();
 
         Assert.Null((await SendAsync(site, $"GET /api/articles/{id}"))["originalChange"]);
+    }
+
+    [Fact]
+    public async Task A_kill_takes_the_published_translation_down_and_reports_it_and_a_revival_brings_it_back()
+    {
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var id = (await (await TranslateAsync()).PublishAsync())["articleId"]!;
+        var path = (await SendAsync(site, $"GET /api/articles/{id}"))["path"]!;
+
+        await story.SendAsync("POST /kill", new { kind = "Legal" });
+        await site.SettleAsync();
+        Assert.Equal(451, await GetStatusAsync(site, path));
+        Assert.Equal("done", (string?)(await ReadTargetAsync())["state"]);
+        Assert.Contains($"/newsroom/articles/{id}", await editor.GetPageAsync($"/newsroom/articles/{story.Id}/kill"));
+
+        await SendAsync(site, $"POST /api/articles/{id}/revive", new { });
+        await site.SettleAsync();
+        Assert.True((bool?)(await ReadTargetAsync())["needsPerson"]);
+        Assert.Equal("false", (await story.SendAsync("GET /kill"))["isComplete"]);
+
+        await story.SendAsync("POST /kill", new { kind = "Legal" });
+        await story.SendAsync("POST /revive", new { });
+        await site.SettleAsync();
+        Assert.Equal(200, await GetStatusAsync(site, path));
+
+        async Task<JsonNode> ReadTargetAsync()
+        {
+            var targets = JsonNode.Parse((await story.SendAsync("GET /kill")).Text)!["targets"]!.AsArray();
+            return Assert.Single(targets, target => (string?)target!["articleId"] == id)!;
+        }
     }
 
     [Fact]

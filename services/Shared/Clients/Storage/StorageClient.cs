@@ -60,6 +60,10 @@ public sealed class StorageClient(
             cancellation
         );
 
+    /// <summary>Lists the articles that name one as their original.</summary>
+    public Task<Result<ArticleListPage>> ListTranslationsAsync(string id, CancellationToken cancellation) =>
+        GetAsync<ArticleListPage>($"/articles/list?limit=500&translationOf={Uri.EscapeDataString(id)}", cancellation);
+
     /// <summary>The current state of an article. Status 404: Storage does not have it.</summary>
     public Task<Result<ArticleState>> FindStateAsync(string id, CancellationToken cancellation) =>
         GetAsync<ArticleState>($"/articles/{Uri.EscapeDataString(id)}/state", cancellation);

@@ -11,6 +11,8 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
 {
     private readonly List<Article> copies = [];
     private bool isKilled;
+    private int kills;
+    private int? exemptedKill;
     private bool isRestricted;
     private bool wasPublic;
     private bool hasPlans;
@@ -20,6 +22,9 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
     private DateTimeOffset Now => site.Time.GetUtcNow();
 
     private bool IsWithdrawn => copies is [.., { Status: ArticleStatus.Withdrawn }];
+
+    // A translation's own revival counts against the kill that its original had then, and against no later one.
+    private bool FollowsKill => original is { isKilled: true } && exemptedKill != original.kills;
 
     public void Post(int? embargoSeconds, string[]? restrictedTo)
     {
@@ -49,12 +54,17 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
             Accept(article => article with { Status = ArticleStatus.Withdrawn });
     }
 
-    public void SetKill(bool kills)
+    public void SetKill(bool isKill)
     {
-        if (copies is [] || isKilled == kills)
+        var isKilledWithOriginal = wasPublic && FollowsKill;
+        if (copies is [] || (isKilled == isKill && !isKilledWithOriginal))
             return;
-        site.Order(id, order => kills ? order with { Kill = new KillNotice() } : order with { Revive = true });
-        isKilled = kills;
+        site.Order(id, order => isKill ? order with { Kill = new KillNotice() } : order with { Revive = true });
+        isKilled = isKill;
+        if (isKill)
+            kills++;
+        else
+            exemptedKill = original?.kills;
     }
 
     public void Pin()
@@ -100,6 +110,8 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         // The correction of a public article need not wait for a later one under embargo.
         if ((!wasPublic || shown?.Embargo is not null) && !takesReaders)
             Assert.False(copies[^1].Embargo > Now, "A postponed text came out.");
+        if (before is not { IsPublic: true })
+            Assert.False(FollowsKill, "The translation of a killed article came back.");
         if (original is not null && !wasPublic)
         {
             Assert.False(original.isKilled, "The translation of a killed article came out.");
@@ -117,10 +129,11 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         if (copies is [])
             return;
         var stored = (await site.FindAsync(id))!;
-        if (isKilled || IsWithdrawn)
+        Assert.Equal(isKilled || (wasPublic && FollowsKill), stored.Article.Kill is not null);
+        if (isKilled || IsWithdrawn || FollowsKill)
             Assert.False(stored.IsPublic);
-        // A translation stays off the site if its original was stopped at some time.
-        else if (original is null)
+        // A translation stays off the site if its original was stopped while it waited.
+        else if (original is null || (wasPublic && copies[^1].Embargo is null))
             Assert.True(stored.IsPublic, "The article never came out.");
         if (stored.IsPublic && isRestricted)
             Assert.NotNull(stored.Article.RestrictedTo);

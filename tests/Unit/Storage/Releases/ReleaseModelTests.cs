@@ -55,16 +55,18 @@ public sealed class ReleaseModelTests
 
     // CsCheck applies a seed only to the first sample. Run a failed one with a higher iter to have it shrunk.
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    [InlineData(false, true)]
     [Trait("guards", "embargo")]
-    public async Task No_text_becomes_public_against_an_accepted_write(bool isDesk)
+    public async Task No_text_becomes_public_against_an_accepted_write(bool isDesk, bool startsPublished)
     {
         foreach (var number in Enumerable.Range(0, TestLevel.IsQuick ? 100 : 500))
             await Steps
                 .Array[5, 30]
                 .SampleAsync(
-                    steps => RunAsync(steps, isDesk),
+                    steps => RunAsync(steps, isDesk, startsPublished),
                     seed: new PCG(1, (ulong)number).ToString(),
                     iter: 1,
                     threads: 1,
@@ -72,12 +74,18 @@ public sealed class ReleaseModelTests
                 );
     }
 
-    private static async Task RunAsync(Step[] steps, bool isDesk)
+    private static async Task RunAsync(Step[] steps, bool isDesk, bool startsPublished)
     {
         using var site = new ReleaseSite();
         var original = new ReleaseModel(site, "originalaaaaaaaa", null, isDesk);
         ReleaseModel[] models = [original, new(site, "translationaaaaa", original, isDesk)];
         site.Saving = (next, before) => models.Single(model => model.Id == next.Id).Check(next, before);
+        // Random steps seldom get as far as a published translation.
+        foreach (var model in startsPublished ? models : [])
+        {
+            model.Post(null, null);
+            await site.SettleAsync();
+        }
         foreach (var step in steps)
             await step.Run(site, models);
 

@@ -238,11 +238,12 @@ public sealed class ReleaseTests : IDisposable
     }
 
     [Fact]
-    public async Task A_public_translation_takes_corrections_after_its_original_was_killed()
+    public async Task A_translation_that_was_revived_by_itself_takes_corrections_while_its_original_is_killed()
     {
         await StoreAsync(Story, null);
         await StoreAsync(Translation, null);
         await site.DeliverAsync(site.Order(Story, order => order with { Kill = new KillNotice() }));
+        await site.DeliverAsync(site.Order(Translation, order => order with { Revive = true }));
 
         var correction = Accept(Translation, null);
         await site.DeliverAsync(correction);
