@@ -95,7 +95,8 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
         Assert.Empty(await page.Context.CookiesAsync());
 
         await desk.Page.GotoAsync(TestNewsletter.Url + "/readers/import");
-        var list = "email,email_disabled\nbo@readers.example,false\ncy@readers.example,true\nnobody,false"u8.ToArray();
+        var list =
+            "email,email_disabled,Town\nbo@readers.example,false,Ely\ncy@readers.example,true,\nno,false,"u8.ToArray();
         await desk
             .Page.GetByLabel("File with addresses")
             .SetInputFilesAsync(
@@ -107,6 +108,9 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
                 }
             );
         await PressAsync(desk.Page, "Check the file");
+        await desk.CheckAsync("reader-import-questions");
+        await desk.Page.GetByLabel("Town").SelectOptionAsync("Ignored");
+        await PressAsync(desk.Page, "Check again");
         await desk.CheckAsync("reader-import");
         await desk.Page.GetByLabel("true rows").SelectOptionAsync("Blocked");
         await PressAsync(desk.Page, "Check again");

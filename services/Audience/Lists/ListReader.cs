@@ -45,7 +45,11 @@ internal sealed class ListReader
             AddRow(row.Line, row.Cells);
     }
 
-    public RowStatus FileStatus { get; }
+    /// <summary>Null if nobody has stated it.</summary>
+    public RowStatus? FileStatus { get; }
+
+    /// <summary>Whether the file has no status, and a row whose columns say nothing either.</summary>
+    public bool NeedsFileStatus { get; private set; }
 
     /// <summary>By address.</summary>
     public Dictionary<string, ReaderEntry> Entries { get; } = [];
@@ -67,10 +71,13 @@ internal sealed class ListReader
                             role,
                             ListValues(column)
                         )
+                        {
+                            IsDoubtful = IsDoubtful(column),
+                        }
                 ),
         ];
 
-    /// <summary>No list of names is complete, so these unread columns may be consent.</summary>
+    /// <summary>No list of names is complete, so somebody must say whether these unread columns are consent.</summary>
     public List<string> ListDoubtfulColumns() =>
         [
             .. Enumerable
@@ -81,11 +88,12 @@ internal sealed class ListReader
 
     private bool IsDoubtful(int column)
     {
-        if (roles[column] != ColumnRole.Ignored)
+        var isOwn = ownSuppression >= 0 && names[column] == "joined";
+        if (roles[column] != ColumnRole.Ignored || mapping.Roles.ContainsKey(column) || isOwn)
             return false;
         var words = csv.ListCells(column).Select(ListVocabulary.Normalise).Distinct().ToList();
-        // In any language, a status is one of a few values.
-        var mayBeStatus = words.Count is > 1 and <= MaxStatusValues && !roles.Contains(ColumnRole.Status);
+        // In any language, a status is one of a few values, or a mark that only some rows have.
+        var mayBeStatus = words is not [""] && (words.Count <= MaxStatusValues || words.Contains(""));
         return mayBeStatus
             || words.Exists(word => word is "no" or "false" || ListVocabulary.ReadWord(word) > RowStatus.Subscribed);
     }
@@ -159,9 +167,10 @@ internal sealed class ListReader
                 (_, column) =>
                     isMasked && column != ownSuppression ? RowStatus.Neutral : ReadCell(column, GetCell(column))
             )
-            .Append(FileStatus)
+            .Append(FileStatus ?? RowStatus.Neutral)
             .ToList();
         var status = said.Max();
+        NeedsFileStatus |= status == RowStatus.Neutral;
         // An unquoted comma moves the later cells out of their columns.
         var isShifted = csv.Names.Length > 0 && cells.Skip(csv.Names.Length).Any(cell => cell != "");
         var unclear = isShifted ? roles.FindIndex(role => role >= ColumnRole.Status) : said.IndexOf(RowStatus.Unknown);

@@ -54,8 +54,8 @@ internal static class ListVocabulary
 
     public static bool IsConsent(string name) => SayingYes.Contains(name);
 
-    /// <summary>Mailchimp exports one file for each status, and only its name says which.</summary>
-    public static RowStatus GuessFile(string fileName) =>
+    /// <summary>Mailchimp exports one file for each status, and only its name says which. No name subscribes.</summary>
+    public static RowStatus? GuessFile(string fileName) =>
         string.Concat(fileName.ToLowerInvariant().TakeWhile(char.IsLetter)) switch
         {
             "unsubscribed" or "unsubscribes" or "suppressions" => RowStatus.OptedOut,
@@ -63,7 +63,7 @@ internal static class ListVocabulary
             "bounced" or "bounces" => RowStatus.Bounced,
             "cleaned" when fileName.Contains("_export", StringComparison.Ordinal) => RowStatus.Bounced,
             "complaints" => RowStatus.Complained,
-            _ => RowStatus.Subscribed,
+            _ => null,
         };
 
     public static ColumnRole GuessRole(string name, IEnumerable<string> values) =>

@@ -49,8 +49,11 @@ internal sealed class ReaderImporter(
             UnclearTimes = list.UnclearTimes,
             Rejected = list.Rejected,
             Overruled = overruled,
-            Remaining = list.Entries.Count,
+            NeedsFileStatus = list.NeedsFileStatus,
         };
+        if (report.HasQuestions())
+            return report;
+        report = report with { Remaining = list.Entries.Count };
         foreach (
             var batch in list.Entries.Values.Chunk(BatchSize).TakeWhile(_ => time.GetElapsedTime(started) < TimeLimit)
         )

@@ -42,16 +42,17 @@ internal sealed class ReaderImportForm(
             mapping
         );
         var report = list is [] ? new Problem(text["readers.noFile"]).At("file") : await audience.ImportAsync(order);
-        if (report.Ok && !order.IsDryRun)
+        var isDryRun = order.IsDryRun || report.Value?.HasQuestions() == true;
+        if (report.Ok && !isDryRun)
             await audit.RecordAsync(actor, "readers.imported", order.Newsletter, ReaderForms.Url);
         return PageResults.RenderForm<ReaderImportPage>(
             new
             {
                 Report = report.Value,
                 order.Newsletter,
-                order.IsDryRun,
+                isDryRun,
                 mapping,
-                List = report.Ok && (order.IsDryRun || report.Value.Remaining > 0) ? Pack(list) : null,
+                List = report.Ok && (isDryRun || report.Value.Remaining > 0) ? Pack(list) : null,
             },
             report.Problem
         );

@@ -165,6 +165,21 @@ public sealed class SubscriptionTests(MailSite site) : MailTestBase(site)
         );
     }
 
+    [Fact]
+    public async Task A_list_subscribes_nobody_while_its_status_or_the_role_of_a_column_is_open()
+    {
+        var ada = Letter.GetAddress("ada");
+        var bo = Letter.GetAddress("bo");
+
+        var bare = await Letter.ImportAsync($"email\n{ada}\n{bo}", status: "");
+        var marked = await Letter.ImportAsync($"email,Uutiskirje\n{ada},kyllä\n{bo},ei");
+
+        Assert.Contains("Choose the status of the whole file", bare);
+        Assert.Contains("who wants no mail: ", marked);
+        Assert.All([bare, marked], page => Assert.DoesNotContain("name=\"import\"", page));
+        Assert.Null(await Letter.FindReaderAsync("ada"));
+    }
+
     [Fact, Trait("level", "quick")]
     public async Task A_dry_run_reports_what_the_import_does_and_opt_outs_stay_out_of_later_lists()
     {

@@ -58,11 +58,12 @@ public sealed partial class TestNewsletter : IDisposable
 
     public Task AddReadersAsync(int count) => AddReadersAsync(Enumerable.Range(0, count).Cast<object>());
 
-    public async Task<string> ImportAsync(string list, bool isDryRun = false)
+    public async Task<string> ImportAsync(string list, bool isDryRun = false, string status = "Subscribed")
     {
         using var form = new MultipartFormDataContent
         {
             { new StringContent(Id), "newsletter" },
+            { new StringContent(status), "status" },
             { new StringContent("true"), isDryRun ? "check" : "import" },
             { new ByteArrayContent(Encoding.UTF8.GetBytes(list)), "file", "list.csv" },
         };

@@ -120,10 +120,11 @@ public sealed class ReaderCsvTests
     [Theory]
     [InlineData("unsubscribed_members_export.csv", "no")]
     [InlineData("nonsubscribed_email_audience_export_1.csv", "")]
-    [InlineData("without-unsubscribed.csv", "yes")]
+    [InlineData("without-unsubscribed.csv", "")]
+    [InlineData("subscribed_members_export.csv", "")]
     [InlineData("cleaned_members_export_1.csv", "Bounce")]
-    [InlineData("cleaned-up.csv", "yes")]
-    public void The_name_of_a_file_proposes_the_status_of_its_rows(string name, string reading) =>
+    [InlineData("cleaned-up.csv", "")]
+    public void The_name_of_a_file_can_keep_its_rows_out_but_subscribes_nobody(string name, string reading) =>
         Assert.Equal(reading, Describe(Read("Ada Berg <a@x.org>", new() { FileName = name }).Entries["a@x.org"]));
 
     [Theory]
@@ -161,7 +162,7 @@ public sealed class ReaderCsvTests
 
     [Fact]
     public void An_unread_column_with_a_no_is_pointed_out() =>
-        Assert.Equal(["Wants news"], Read("email,Name,Wants news\na@x.org,Noor,no").ListDoubtfulColumns());
+        Assert.Equal(["Wants news"], Read("email,Wants news\na@x.org,no").ListDoubtfulColumns());
 
     [Fact]
     public void A_column_of_few_values_is_pointed_out_in_any_language_and_one_of_names_is_not()
@@ -172,8 +173,40 @@ public sealed class ReaderCsvTests
         Assert.Equal(["وضعیت"], Read("email,نام,وضعیت\n" + string.Join('\n', rows)).ListDoubtfulColumns());
     }
 
+    [Theory]
+    [InlineData("a@x.org\nb@x.org", true)]
+    [InlineData("email,unsubscribed_at\na@x.org,\nb@x.org,2026-01-01", true)]
+    [InlineData("email,opt_out\na@x.org,\nb@x.org,yes", true)]
+    [InlineData("email,status\na@x.org,active\nb@x.org,cancelled", false)]
+    [InlineData(ReaderCsv.Header + "a@x.org,true,daily,,2026-01-01T00:00:00Z", false)]
+    public void A_file_needs_a_status_unless_each_row_has_one(string text, bool isNeeded)
+    {
+        var list = Read(text, new());
+
+        Assert.Equal(isNeeded, list.NeedsFileStatus);
+        Assert.Equal(isNeeded ? "" : "yes", Describe(list.Entries["a@x.org"]));
+        Assert.Empty(list.ListDoubtfulColumns());
+    }
+
+    [Fact]
+    public void A_partly_filled_column_is_doubtful_beside_a_status_until_it_has_a_role()
+    {
+        var rows = Enumerable.Range(1, 9).Select(day => $"{day}@x.org,active,2026-02-0{day},");
+        var text = "email,status,Lopetti,Unused\na@x.org,active,,\n" + string.Join('\n', rows);
+        Assert.Equal(["Lopetti"], Read(text).ListDoubtfulColumns());
+
+        Assert.Empty(Read(text, new() { Roles = { [2] = ColumnRole.Ignored } }).ListDoubtfulColumns());
+        var list = Read(text, new() { Roles = { [2] = ColumnRole.OptOutTime } });
+        Assert.Equal("a@x.org", Assert.Single(list.Entries.Values, entry => Describe(entry) == "yes").Email);
+    }
+
     private static ListReader Read(string text, ListMapping? mapping = null) =>
-        new(ReaderCsv.Read(text).Value!, mapping ?? new(), "daily", new(2100, 1, 1, 0, 0, 0, TimeSpan.Zero));
+        new(
+            ReaderCsv.Read(text).Value!,
+            mapping ?? new() { FileStatus = RowStatus.Subscribed },
+            "daily",
+            new(2100, 1, 1, 0, 0, 0, TimeSpan.Zero)
+        );
 
     private static string Describe(ReaderEntry entry) =>
         string.Concat(entry.Choices.Select(choice => choice.IsSubscribed ? "yes" : "no")) + entry.Suppression;

@@ -7,6 +7,7 @@ const patienceSeconds = 1_800;
 export async function importReaders(site, count, cookie) {
   const form = new FormData();
   form.set('newsletter', 'bench');
+  form.set('status', 'Subscribed');
   form.set('import', 'true');
   form.set('file', new Blob([Array.from({ length: count }, (_, at) => `${at}@readers.example\n`).join('')]));
   const isDone = async () =>

@@ -9,4 +9,7 @@ public sealed record ListColumn(string Name, string Example, ColumnRole Role, IR
 {
     /// <summary>The most columns that are shown, and the most values of each.</summary>
     public const int MaxShown = 100;
+
+    /// <summary>Whether it may record consent, so that somebody must choose its role.</summary>
+    public bool IsDoubtful { get; init; }
 }

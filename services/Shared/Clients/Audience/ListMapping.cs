@@ -1,6 +1,6 @@
 namespace Broadsheet.Clients.Audience;
 
-/// <summary>An administrator's decisions about a list. Anything else is guessed from its names and values.</summary>
+/// <summary>An administrator's decisions about a list. Only known names and values are read without one.</summary>
 public sealed record ListMapping
 {
     public string FileName { get; init; } = "";

@@ -39,10 +39,17 @@ public sealed record ReaderImportReport
     /// <summary>The times that are unreadable, ambiguous or in the future. Their rows count as undated.</summary>
     public int UnclearTimes { get; init; }
 
-    public RowStatus FileStatus { get; init; }
+    /// <summary>Null if nobody has stated it.</summary>
+    public RowStatus? FileStatus { get; init; }
+
+    /// <summary>Whether some rows say nothing about consent, so that the file needs a status.</summary>
+    public bool NeedsFileStatus { get; init; }
 
     public IReadOnlyList<ListColumn> Columns { get; init; } = [];
 
-    /// <summary>The columns that are not read, although they have a no or a status.</summary>
+    /// <summary>The columns that may record consent, and for which nobody has chosen a role.</summary>
     public IReadOnlyList<string> DoubtfulColumns { get; init; } = [];
+
+    /// <summary>Whether a choice is missing. Nothing is imported or counted then.</summary>
+    public bool HasQuestions() => NeedsFileStatus || DoubtfulColumns.Count > 0;
 }

@@ -115,11 +115,13 @@ internal sealed class ModelSite : IAsyncDisposable
         string list,
         string newsletter = "morning",
         ListMapping? mapping = null
-    ) =>
-        (
-            await Get<ReaderImporter>()
-                .ImportAsync(new(Encoding.UTF8.GetBytes(list), newsletter, false, mapping ?? new()), default)
-        ).Value!;
+    )
+    {
+        var stated = (mapping ?? new()) with { FileStatus = RowStatus.Subscribed };
+        var order = new ReaderImportOrder(Encoding.UTF8.GetBytes(list), newsletter, false, stated);
+        var report = (await Get<ReaderImporter>().ImportAsync(order, default)).Value!;
+        return report.HasQuestions() ? throw new ArgumentException("A column needs a role.", nameof(list)) : report;
+    }
 
     public Task AddReadersAsync(int count, string newsletter = "morning") =>
         ImportAsync(string.Join('\n', Enumerable.Range(0, count).Select(GetAddress)), newsletter);
