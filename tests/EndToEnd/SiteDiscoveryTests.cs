@@ -68,12 +68,14 @@ public sealed class SiteDiscoveryTests
         var otherUrl = $"http://127.0.0.1:{other.Port}";
         await RunAsync(0, [("Services__Token", token)], "--to", otherUrl, "config");
         Assert.DoesNotContain(token, Assert.Single(headers));
+        await RunAsync(0, [("BROADSHEET_SITE", otherUrl)], "config");
+        Assert.All(headers, sent => Assert.DoesNotContain("Authorization", sent));
         await server.KillAsync();
         access["url"] = otherUrl;
         await File.WriteAllTextAsync(AccessFile, access.ToJsonString());
         Assert.Contains("is not running", await RunAsync(2, [], "config"));
         Assert.Contains("is not running", await RunAsync(1, [], "doctor"));
-        Assert.Single(headers);
+        Assert.Equal(2, headers.Count);
     }
 
     [Fact]

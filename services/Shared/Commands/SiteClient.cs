@@ -14,7 +14,7 @@ internal sealed class SiteClient : IDisposable
 {
     /// <summary>The advice after status 421.</summary>
     public const string MisdirectedRemedy =
-        "Give its public URL with --to URL. On its machine, leave out --to and give --Data FOLDER. "
+        "Give its public URL with --to URL --key KEY. On its machine, leave out --to and give --Data FOLDER. "
         + "In one of its containers, check Services__Token. "
         + "If the public URL still leads to an old site, run the command on the new site's machine.";
 
@@ -134,6 +134,9 @@ internal sealed class SiteClient : IDisposable
 
     private async Task<string> DescribeAsync(HttpResponseMessage response, CancellationToken cancellation)
     {
+        if (response.StatusCode == HttpStatusCode.Unauthorized && Access.Key is null)
+            return $"Give a key of the site at {Address} with --key KEY or in BROADSHEET_KEY. "
+                + "The key in a data folder is sent only to that folder's own site.";
         if (response.StatusCode == HttpStatusCode.Unauthorized)
             return "The site does not accept the key. Give a valid one with --key KEY or in BROADSHEET_KEY.";
         if (response.StatusCode == HttpStatusCode.MisdirectedRequest)

@@ -60,6 +60,18 @@ internal sealed class LocalSite(string folder)
     /// <summary>The first key of the site, or null.</summary>
     public string? ReadKey() => Has(KeyFile) ? Read(KeyFile) : null;
 
+    /// <summary>The key of the site if it listens at this URL, else null. No other server may get it.</summary>
+    public string? FindKeyFor(string url)
+    {
+        if (!IsReadable || ReadAccess() is not { } access || !Uri.TryCreate(url, UriKind.Absolute, out var asked))
+            return null;
+        var own = new Uri(access.Url);
+        var isSameHost = asked.Host == own.Host || (IsLocalhost(asked) && IsLocalhost(own));
+        return isSameHost && asked.Scheme == own.Scheme && asked.Port == own.Port ? access.Key ?? ReadKey() : null;
+
+        static bool IsLocalhost(Uri address) => address.Host is "localhost" or "127.0.0.1";
+    }
+
     /// <summary>The way to the site if it runs, else null.</summary>
     public SiteAccess? ReadAccess()
     {

@@ -14,9 +14,9 @@ internal static class SiteFinder
         key ??= GetVariable("BROADSHEET_KEY");
         var named = data ?? GetVariable("Data");
         var nearest = new LocalSite(named ?? "data");
-        // Anybody may run the site at this URL. It gets no token, and no key from a folder that was only found.
+        // Anybody may run the site at this URL. It gets no token.
         if (to is not null)
-            return new(to, key ?? nearest.ReadKey(), null) { DataFolder = nearest.Folder };
+            return new(to, key ?? nearest.FindKeyFor(to), null) { DataFolder = nearest.Folder };
         if (data is null && GetVariable("BROADSHEET_SITE") is { } url)
             return FromSettings(url, key, nearest);
 
@@ -39,16 +39,17 @@ internal static class SiteFinder
         // Another site may have its port by now.
         if (local is { HasRun: true })
             return new(DefaultUrl, null, null) { DataFolder = local.Folder, IsStopped = true };
-        // Earlier releases and single services do not say where they listen.
+        // Single services do not say where they listen.
         return FromSettings(DefaultUrl, key, local ?? nearest);
     }
 
-    // The containers of a site have its token and key among their settings.
-    private static SiteAccess FromSettings(string url, string? key, LocalSite local) =>
-        new(url, key ?? GetSetting("Ingestion__ApiKey") ?? local.ReadKey(), GetSetting("Services__Token"))
-        {
-            DataFolder = local.Folder,
-        };
+    // The containers of a site have its URL, token and key among their settings, and perhaps the key in their folder.
+    private static SiteAccess FromSettings(string url, string? key, LocalSite local)
+    {
+        var token = GetSetting("Services__Token");
+        key ??= GetSetting("Ingestion__ApiKey") ?? (token is null ? local.FindKeyFor(url) : local.ReadKey());
+        return new(url, key, token) { DataFolder = local.Folder };
+    }
 
     // As in the services, a file in the folder Secrets or one of its subfolders overrides the variable.
     private static string? GetSetting(string name)
