@@ -93,6 +93,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddScoped<LegalForms>();
         builder.AddTerms();
         builder.AddInbox();
+        builder.Services.AddScoped<HeldPostForm>();
         builder.AddFronts();
         builder.AddMediaLibrary();
         builder.AddLiveBlogs();
@@ -144,6 +145,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         LegalForms.Map(pages);
         pages.MapTerms();
         pages.MapImports();
+        HeldPostForm.Map(pages);
         pages.MapInbox();
         pages.MapFronts();
         pages.MapMediaLibrary();

@@ -78,6 +78,7 @@ public sealed class MoveInTests
                     Buffer = Encoding.UTF8.GetBytes(file),
                 }
             );
+        await page.GetByLabel("No, or the file is not from WordPress").CheckAsync();
         await page.GetByText("Upload and check").ClickAndWaitAsync();
         await FindButton("Start the import").ClickAndWaitAsync();
         await Expect(page.GetByText("The import is complete.")).ToBeVisibleAsync();

@@ -85,7 +85,32 @@ public sealed class NewsroomImportTests
         await Expect(page.GetByText("Report number 3.")).ToBeVisibleAsync();
     }
 
-    private static async Task UploadAsync(IPage page, string content)
+    [Fact]
+    public async Task An_editor_publishes_the_posts_that_may_have_been_paid()
+    {
+        await using var browser = new BrowserFixture();
+        await browser.InitializeAsync();
+        var export = new TestExport("https://paid.invalid");
+        await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/imports");
+        var page = tab.Page;
+        await UploadAsync(page, export.WordPress(export.Post(1, "Tides"), export.Post(2, "Tolls")), "Yes: keep the");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAndWaitAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Decide on imported posts" }).ClickAndWaitAsync();
+        await tab.CheckAsync("held-posts");
+        await page.SetViewportSizeAsync(390, 844);
+
+        await page.GetByLabel("Tides").CheckAsync();
+        await page.GetByLabel("Who may read them").SelectOptionAsync("Everybody");
+        await page.GetByText("Publish the ticked posts").ClickAndWaitAsync();
+        await Expect(page.GetByText("Published: 1.")).ToBeVisibleAsync();
+        await tab.CheckAsync("held-posts");
+
+        await page.GetByLabel("Who may read them").SelectOptionAsync("Everybody");
+        await page.GetByText("Publish all that match").ClickAndWaitAsync();
+        await Expect(page.GetByText("No such post is waiting.")).ToBeVisibleAsync();
+    }
+
+    private static async Task UploadAsync(IPage page, string content, string paidPosts = "No, or the file is not")
     {
         var file = new FilePayload
         {
@@ -93,6 +118,7 @@ public sealed class NewsroomImportTests
             MimeType = "text/xml",
             Buffer = Encoding.UTF8.GetBytes(content),
         };
+        await page.GetByLabel(paidPosts).CheckAsync();
         await page.GetByLabel("Export file").SetInputFilesAsync(file);
         await page.GetByText("Upload and check").ClickAndWaitAsync();
     }

@@ -5,7 +5,9 @@ using Broadsheet.Formats.Archives.Ghost;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake;
+using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Publication.Redirects;
 using Broadsheet.Site;
 using Broadsheet.Site.Members;
@@ -27,6 +29,7 @@ internal sealed class ExportSpooler(
     RenderingProbe rendering,
     StorageClient storage,
     RestrictionCheck restrictions,
+    ReviewDesk reviews,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> ingestion,
     DataFolder data,
@@ -89,6 +92,11 @@ internal sealed class ExportSpooler(
     private async Task<Problem?> SpoolEntriesAsync(Archive archive, RecordLease<ImportJob> lease)
     {
         var (order, options) = (lease.Record.Order, site.Value);
+        // A repeated import that says nothing must not publish the posts that the first one has held.
+        if (order.HasPaidPosts is null && lease.Record.Status.Format == nameof(ArchiveFormat.WordPress))
+            order = order with { HasPaidPosts = await HasHeldPostsAsync(lease.Token) };
+        if (order.HasPaidPosts == true)
+            await lease.ChangeAsync(job => job with { Status = job.Status with { HoldsPaidPosts = true } });
         var takesDrafts = configuration.HasNewsroom() && !order.IsArticlesOnly;
         var converter = new PostConverter(order, options, archive.Site.Language, takesDrafts, time.Now());
         var map = new OldSiteMap(archive, options, lease.Record, await scheduled.ListWaitingAsync(lease.Token));
@@ -120,6 +128,18 @@ internal sealed class ExportSpooler(
             await store.SetMediaAsync(files, lease.Token);
         await lease.ChangeAsync(job => job.Advance(0, counts => counts with { Media = map.MediaCount }, []));
         return null;
+    }
+
+    private async Task<bool> HasHeldPostsAsync(CancellationToken cancellation)
+    {
+        var held = await reviews.ListAsync(
+            ReviewItem.Waiting,
+            after: null,
+            limit: 1,
+            item => PaidPostHold.IsOnlyReason(item.Pending?.Doubts),
+            cancellation
+        );
+        return held.Value is [_, ..];
     }
 
     // Each post of Broadsheet's own export lists its permanent link, so one of them tells whose export it is.

@@ -27,6 +27,9 @@ internal sealed record ImportOrder(string By) : ExtensibleRecord
     /// <summary>The access level for the paid posts of WordPress; null to hold them for review.</summary>
     public string? RestrictTo { get; init; }
 
+    /// <summary>Whether WordPress had paid posts that its export does not mark; null if nobody has said.</summary>
+    public bool? HasPaidPosts { get; init; }
+
     public CommentScope Comments { get; init; }
 
     /// <summary>Whether the sender may add articles, but no pages, redirects, sections or drafts.</summary>

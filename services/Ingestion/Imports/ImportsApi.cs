@@ -43,6 +43,12 @@ internal static class ImportsApi
                 + "Ghost it gets 400."
         ),
         new ApiParameter(
+            "paidPosts",
+            "Whether WordPress had paid posts that its export does not mark. With `true`, posts that are not "
+                + "restricted wait in review and pages stay unpublished. By default `true` while posts of an earlier "
+                + "import wait for that reason. With another export, `true` gets 400."
+        ),
+        new ApiParameter(
             "comments",
             "`none` (the default), `include`, or `only` for a site that has already moved. Disqus needs one "
                 + "of the last two, and Ghost takes neither. Comments get 409 on a site without Audience, and "
@@ -285,6 +291,7 @@ internal static class ImportsApi
         string? harmless,
         string? routes,
         string? restrictTo,
+        bool? paidPosts,
         string? comments,
         string? name,
         string? upload,
@@ -325,6 +332,10 @@ internal static class ImportsApi
             : permalinks.Problem;
         var level = PlainText.ToLine(restrictTo);
         problem ??= await CheckLevelAsync(level, format, restrictions);
+        if (paidPosts == true && format != ArchiveFormat.WordPress)
+            problem ??= new Problem("paidPosts: leave it out. It is only for an export of WordPress.")
+                .WithCode("import.option")
+                .At("paidPosts");
         var reviewsAll = RequestActor.GetPolicy(request).Policy == SourcePolicy.ReviewAll;
         var scope = ParseScope(comments);
         problem ??= CheckScope(scope, format, reviewsAll, configuration);
@@ -342,6 +353,7 @@ internal static class ImportsApi
             Downloads = download ?? true,
             HarmlessNames = SplitNames(harmless),
             RestrictTo = level,
+            HasPaidPosts = paidPosts,
             Comments = format == ArchiveFormat.Disqus ? CommentScope.Only : scope!.Value,
             ReviewsAll = reviewsAll,
             IsArticlesOnly = reviewsAll,

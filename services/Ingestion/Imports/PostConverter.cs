@@ -148,7 +148,9 @@ internal sealed class PostConverter(
         if (reason is null && !isOpen)
             reason = Finding.Join(draft.Doubts.Select(Finding.Quote))
                 ?? new Finding("import.notPublic", "It is not public.");
-        if (post.IsPage && isOpen && draft.Embargo is null)
+        if (post.IsPage && isOpen && order.HasPaidPosts == true)
+            reason = PaidPostHold.Reason;
+        else if (post.IsPage && isOpen && draft.Embargo is null)
             return (ImportTarget.Page, null);
         if (post.IsPage)
             return (
@@ -203,6 +205,11 @@ internal sealed class PostConverter(
                 ImportTarget.Review,
                 new Finding("import.empty", "It would be published without any text.")
             );
+        if (target == ImportTarget.Article && order.HasPaidPosts == true && cleaned.Value.RestrictedTo is null)
+        {
+            target = ImportTarget.Review;
+            reason = PaidPostHold.Reason;
+        }
         var post = new ImportPost(cleaned.Value with { Id = id, Names = [] }, target)
         {
             Reason = reason?.ToString(),

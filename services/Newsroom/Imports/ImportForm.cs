@@ -10,7 +10,7 @@ namespace Broadsheet.Newsroom.Imports;
 /// </summary>
 public sealed record ImportForm
 {
-    private const int MaxFields = 9;
+    private const int MaxFields = 10;
     private const int MaxFieldBytes = 64_000;
     private const int BufferSize = 128 * 1024;
 
@@ -19,6 +19,9 @@ public sealed record ImportForm
     public string? Routes { get; init; }
     public string? RestrictTo { get; init; }
     public string? Comments { get; init; }
+
+    /// <summary>Null if the question was not answered.</summary>
+    public bool? HasPaidPosts { get; init; }
 
     public string? FileName { get; init; }
 
@@ -54,6 +57,7 @@ public sealed record ImportForm
                     "harmless" => form with { Harmless = value },
                     "routes" => form with { Routes = value },
                     "restrictTo" => form with { RestrictTo = value },
+                    "paidPosts" when bool.TryParse(value, out var isYes) => form with { HasPaidPosts = isYes },
                     "comments" => form with { Comments = value },
                     "upload" => form with { Upload = value },
                     _ => form,

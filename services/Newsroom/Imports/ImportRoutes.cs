@@ -84,6 +84,8 @@ internal static class ImportRoutes
         var form = await ImportForm.ReadAsync(request);
         if (form?.File is null)
             return await ShowListAsync(api, new Problem(text["import.error.noFile"]).At("file"), form);
+        if (form.HasPaidPosts is not { } hasPaidPosts)
+            return await ShowListAsync(api, new Problem(text["import.error.paidPosts"]).At("paidPosts"), form);
         var routes = RoutesParameter.Create(form.Routes);
         var job = routes.Ok
             ? await api.Imports.UploadAsync(
@@ -94,7 +96,8 @@ internal static class ImportRoutes
                 routes.Value,
                 form.Upload,
                 form.RestrictTo,
-                form.Comments
+                form.Comments,
+                hasPaidPosts
             )
             : routes.Problem;
         if (!job.Ok)

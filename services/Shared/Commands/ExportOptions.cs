@@ -46,6 +46,11 @@ internal sealed class ExportOptions
         HelpName = "LEVEL",
     };
 
+    private readonly Option<bool?> paidPosts = new("--paid-posts")
+    {
+        Description = "Whether WordPress had paid posts; if so, all posts wait for an editor. A terminal asks for it",
+    };
+
     private readonly Option<string?> comments = new Option<string?>("--comments")
     {
         Description = "Import the comments of WordPress or Disqus: with the posts, or alone if the site has moved",
@@ -54,7 +59,18 @@ internal sealed class ExportOptions
     public void AddTo(Command command)
     {
         foreach (
-            var option in new Option[] { dryRun, media, download, oldSite, harmless, routes, restrictTo, comments }
+            var option in new Option[]
+            {
+                dryRun,
+                media,
+                download,
+                oldSite,
+                harmless,
+                routes,
+                restrictTo,
+                paidPosts,
+                comments,
+            }
         )
             command.Options.Add(option);
     }
@@ -70,7 +86,8 @@ internal sealed class ExportOptions
                 parsed.GetValue(harmless),
                 parsed.GetValue(routes) is { } given ? ReadRoutes(given) : null,
                 parsed.GetValue(restrictTo),
-                parsed.GetValue(comments)
+                parsed.GetValue(comments),
+                parsed.GetValue(paidPosts)
             );
 
     private static string ReadRoutes(string given)
@@ -93,12 +110,14 @@ internal sealed class ExportOptions
         string? Harmless,
         string? Routes = null,
         string? RestrictTo = null,
-        string? Comments = null
+        string? Comments = null,
+        bool? HasPaidPosts = null
     )
     {
         public bool IsAnyGiven =>
             IsDryRun
             || Downloads is not null
+            || HasPaidPosts is not null
             || (Media ?? OldSite ?? Harmless ?? Routes ?? RestrictTo ?? Comments) is not null;
     }
 }

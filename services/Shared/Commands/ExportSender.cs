@@ -16,15 +16,17 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
 
     private readonly ProgressLine progress = new();
 
-    public static bool IsExport(string path)
+    public static bool IsExport(string path) => DetectFormat(path) is not null;
+
+    private static ArchiveFormat? DetectFormat(string path)
     {
         if (Path.GetExtension(path).ToLowerInvariant() is ".ndjson" or ".jsonl" or ".html" or ".htm")
-            return false;
+            return null;
         using var file = File.OpenRead(path);
         if (!file.CanSeek)
             throw new CommandException($"{path} is a pipe. Save its content as a file, and import that.");
         var start = new byte[Math.Min(file.Length, Archive.DetectionBytes)];
-        return ExportDetector.Detect(start.AsSpan(0, file.ReadAtLeast(start, start.Length, false))) is not null;
+        return ExportDetector.Detect(start.AsSpan(0, file.ReadAtLeast(start, start.Length, false)));
     }
 
     public static async Task<bool> MayImportAsync(SiteClient site, CancellationToken cancellation) =>
@@ -76,6 +78,8 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
                     + $"It holds {Output.Count(doubt.Posts, "post")}. {doubt.Sample}".TrimEnd()
             );
         output.Text.WriteLine(job.Summarize());
+        if (job.HoldsPaidPosts == true)
+            output.Text.WriteLine("The posts stay private until an editor decides on them at /newsroom/held-posts.");
         if (choices.IsDryRun)
             output.Text.WriteLine("This was a dry run. Nothing was changed.");
         return job.State != ArchiveImport.Cancelled;
@@ -92,6 +96,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
                 $"{path} has {length:N0} bytes, and the site takes {limit:N0}. Nothing was imported. "
                     + "Export it in parts, or raise the setting Ingestion:LargestExport."
             );
+        var hasPaidPosts = choices.HasPaidPosts ?? AskForPaidPosts(path);
         var upload =
             length > Upload.PartBytes ? await new PartSender(site, progress).SendAsync(file, cancellation) : null;
         var sending = site.PostAsync(
@@ -101,6 +106,7 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
                 + $"&harmless={Uri.EscapeDataString(choices.Harmless ?? "")}"
                 + (choices.Routes is null ? "" : $"&routes={Uri.EscapeDataString(choices.Routes)}")
                 + (choices.Comments is null ? "" : $"&comments={choices.Comments}")
+                + (hasPaidPosts is null ? "" : $"&paidPosts={hasPaidPosts}")
                 + (upload is null ? "" : $"&upload={upload}"),
             upload is null ? new StreamContent(file) : null,
             cancellation
@@ -108,6 +114,21 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
         while (await Task.WhenAny(sending, Task.Delay(PollInterval, CancellationToken.None)) != sending)
             progress.Show($"Uploading: {(file.CanSeek ? file.Position : length) * 100 / length} %");
         return (await sending).Deserialize<ArchiveImport>(JsonDefaults.Options)!;
+    }
+
+    // Null if the question does not apply, or nobody is there to answer it.
+    private bool? AskForPaidPosts(string path)
+    {
+        var importsPosts = !choices.IsDryRun && choices.Comments != "only";
+        if (!importsPosts || Console.IsInputRedirected || DetectFormat(path) != ArchiveFormat.WordPress)
+            return null;
+        Console.Error.Write("Some paywalls leave no trace in an export. Did this site have paid posts? (yes/no) ");
+        return Console.ReadLine()?.Trim().ToLowerInvariant() switch
+        {
+            "yes" or "y" => true,
+            "no" or "n" => false,
+            _ => throw new CommandException("Nothing was imported. Answer yes or no, or give --paid-posts true|false."),
+        };
     }
 
     private async Task<ArchiveImport> FollowAsync(ArchiveImport job, string step, CancellationToken cancellation)

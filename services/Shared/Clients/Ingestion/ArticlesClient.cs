@@ -157,8 +157,8 @@ public sealed class ArticlesClient(IngestionClient api)
     public Task<Result<WriteOutcome>> IgnoreProposalAsync(string id, string proposal, int version = 0) =>
         api.PostAsync<WriteOutcome>($"/api/articles/{id}/proposals/{proposal}/ignore", null, version);
 
-    /// <summary>Publishes the item in review that has this tag, at a time and with a merge patch if given.</summary>
-    public Task<Result<WriteOutcome>> ReleaseAsync(string id, string tag, DateTimeOffset? time, JsonObject? changes) =>
+    /// <summary>Publishes the item in review that has this tag, or any; at a time and with a patch if given.</summary>
+    public Task<Result<WriteOutcome>> ReleaseAsync(string id, string? tag, DateTimeOffset? time, JsonObject? changes) =>
         api.PostAsync<WriteOutcome>(
             $"/api/articles/{id}/release",
             new

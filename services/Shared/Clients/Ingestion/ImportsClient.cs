@@ -21,12 +21,13 @@ public sealed class ImportsClient(IngestionClient api)
         string? routes,
         string? upload,
         string? restrictTo,
-        string? comments = null
+        string? comments,
+        bool hasPaidPosts
     ) =>
         api.Within(UploadTimeout)
             .PostAsync<ArchiveImport>(
                 $"/api/imports?dryRun=true{name:name}{siteUrl:siteUrl}{harmless:harmless}{routes:routes}"
-                    + $"{upload:upload}{restrictTo:restrictTo}{comments:comments}",
+                    + $"{upload:upload}{restrictTo:restrictTo}{comments:comments}{hasPaidPosts:paidPosts}",
                 new StreamContent(file)
             );
 

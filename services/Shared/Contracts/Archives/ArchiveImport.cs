@@ -36,6 +36,9 @@ public sealed record ArchiveImport : ExtensibleRecord
     /// <summary>Whether it imports nothing but comments.</summary>
     public bool IsCommentsOnly { get; init; }
 
+    /// <summary>True if its posts wait for an editor, because some may have been paid; otherwise absent.</summary>
+    public bool? HoldsPaidPosts { get; init; }
+
     /// <summary>URL of the old site; absent if neither the export nor the sender names it.</summary>
     public string? SiteUrl { get; init; }
 
