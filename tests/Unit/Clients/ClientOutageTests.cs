@@ -67,6 +67,17 @@ public sealed class ClientOutageTests : HttpMessageHandler, IHttpClientFactory
         Assert.Empty(await Rendering.ReadFileAsync("/icon.png", default).RequireAsync());
     }
 
+    [Theory]
+    [InlineData(HttpStatusCode.NotFound)]
+    [InlineData(HttpStatusCode.MethodNotAllowed)]
+    public async Task A_missing_endpoint_for_timelines_is_an_outage_and_no_empty_list(HttpStatusCode missing)
+    {
+        status = missing;
+        var timelines = new TimelineClient(this, TimeProvider.System);
+
+        await Assert.ThrowsAsync<OutageException>(() => timelines.ListAsync(["a"], default));
+    }
+
     [Fact]
     public async Task A_full_disk_at_Storage_keeps_its_status()
     {
