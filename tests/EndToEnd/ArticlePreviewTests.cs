@@ -65,7 +65,7 @@ public abstract class ArticlePreviewTests(TestSite site)
                 ("""{"scopes":["read"]}""", 200, 200),
                 ("""{"scopes":["write"]}""", 403, 200),
                 ("""{"scopes":["kill"]}""", 403, 403),
-                ("""{"sections":["sport"]}""", 403, 200),
+                ("""{"scopes":["read","write","kill"],"sections":["sport"]}""", 403, 200),
             }
         )
         {

@@ -292,7 +292,12 @@ public sealed partial class BackupTests(ITestOutputHelper output)
         );
         (await site.Operator.DeleteAsync($"/api/articles/{ids[20]}")).EnsureSuccessStatusCode();
         await site.ExpectAsync("the withdrawal", async () => await site.GetArticlePageAsync(ids[20]) is null);
-        (await site.Operator.PostAsJsonAsync("/api/keys", new { label = "Moved key" })).EnsureSuccessStatusCode();
+        (
+            await site.Operator.PostAsJsonAsync(
+                "/api/keys",
+                new { label = "Moved key", scopes = "read write kill operate".Split() }
+            )
+        ).EnsureSuccessStatusCode();
         (
             await site.Operator.PostAsJsonAsync(
                 "/api/sources",

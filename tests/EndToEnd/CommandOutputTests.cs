@@ -33,7 +33,7 @@ public sealed class CommandOutputTests
         Assert.Contains("“partner”", rights);
         Assert.Contains("Scopes: read. Sections: all.", rights);
 
-        var (created, _) = await RunAsync($"keys add all --policy review-all --json {site}");
+        var (created, _) = await RunAsync($"keys add all --scope read write kill --policy review-all --json {site}");
         var (list, _) = await RunAsync($"keys list {site}");
         Assert.Contains("  review-all", list);
 

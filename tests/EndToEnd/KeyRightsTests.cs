@@ -7,7 +7,7 @@ namespace Broadsheet.Tests.EndToEnd;
 /// <summary>A key gets what was asked for and no more.</summary>
 public abstract class KeyRightsTests(TestSite site)
 {
-    private const string SportKey = """{"sections":["Sport"]}""";
+    private const string SportKey = """{"scopes":["read","write","kill"],"sections":["Sport"]}""";
     private const string WriteKey = """{"label":"writer","scopes":["write"]}""";
 
     private readonly TestStory story = new(site);
@@ -15,20 +15,21 @@ public abstract class KeyRightsTests(TestSite site)
 
     [Theory]
     [InlineData("""{"scopes":[]}""")]
-    [InlineData("""{"scope":["read"]}""")]
-    [InlineData("""{"section":["sport"]}""")]
-    [InlineData("""{"sections":[]}""")]
-    [InlineData("""{"sections":["sport",null]}""")]
-    [InlineData("""{"sections":["*"]}""")]
+    [InlineData("""{"scopes":["read"],"scope":["read"]}""")]
+    [InlineData("""{"scopes":["read"],"section":["sport"]}""")]
+    [InlineData("""{"scopes":["read"],"sections":[]}""")]
+    [InlineData("""{"scopes":["read"],"sections":["sport",null]}""")]
+    [InlineData("""{"scopes":["read"],"sections":["*"]}""")]
     [InlineData("""{"sections":["sport"],"scopes":["operate"]}""")]
     public async Task An_unclear_request_creates_no_key(string settings) =>
         Assert.Equal(400, (await story.SendAsync("POST /api/keys", settings)).Status);
 
     [Fact]
-    public async Task The_tool_creates_keys_with_and_without_limits()
+    public async Task The_tool_creates_a_key_only_with_scopes_and_limits_it_to_sections()
     {
-        Assert.Contains("operate", (await CommandLine.RunAsync(site, "keys", "add", "all", "--json")).Output);
-        var (_, output) = await CommandLine.RunAsync(site, "keys", "add", "local", "--section", "news/local", "ورزش");
+        Assert.Contains("with --scope", (await CommandLine.RunAsync(site, "keys", "add", "all")).Output);
+        string[] rights = ["--scope", "read", "write", "--section", "news/local", "ورزش"];
+        var (_, output) = await CommandLine.RunAsync(site, ["keys", "add", "local", .. rights]);
         Assert.Contains("Sections: news/local, ورزش.", output);
         var header = "Authorization: Bearer " + output.Split('\n')[0].Trim();
         Assert.Equal(403, (await story.PostAsync(new { section = "News" }, header)).Status);

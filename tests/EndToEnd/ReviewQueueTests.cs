@@ -230,6 +230,5 @@ public abstract class ReviewQueueTests(TestSite site)
     private Task<TestStory.Reply> ListAsync(string state, string? key = null) =>
         story.SendAsync($"GET /api/articles?text={story.Marker}&state={state}", null, key);
 
-    private async Task<string> CreateKeyAsync(object settings) =>
-        "Authorization: Bearer " + (await story.SendAsync("POST /api/keys", settings))["key"];
+    private Task<string> CreateKeyAsync(object settings) => Guarantees.ApiCall.CreateKeyAsync(site, settings);
 }

@@ -24,7 +24,12 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         var (before, oldPath) = (await story.ReadAsync(), await site.WaitForPathAsync(story.Id));
         var key =
             "Authorization: Bearer "
-            + (await SendAsync("POST /api/keys", new { sections = new[] { $"old-{run}" } }))["key"];
+            + (
+                await SendAsync(
+                    "POST /api/keys",
+                    new { scopes = "read write kill".Split(), sections = new[] { $"old-{run}" } }
+                )
+            )["key"];
         var hook = await SendAsync("POST /api/webhooks", new { address = GetAddress("/hook") });
         await SendAsync($"PATCH /api/site/sections/old-{run}~local", new { description = "Near <b>you" });
 
@@ -164,7 +169,10 @@ public abstract class TermTests(TestSite site) : WebServerTestBase(site.TestHost
         );
         var (url, tag) = ($"/api/site/sections/{run}", $"If-Match: \"{created["version"]}\"");
         var key =
-            "Authorization: Bearer " + (await SendAsync("POST /api/keys", new { sections = new[] { run } }))["key"];
+            "Authorization: Bearer "
+            + (await SendAsync("POST /api/keys", new { sections = new[] { run }, scopes = "read write kill".Split() }))[
+                "key"
+            ];
         (string Line, object? Body, string? Header, int Status)[] requests =
         [
             ("PATCH " + url, new { description = "One" }, tag, 200),

@@ -65,7 +65,7 @@ internal sealed partial class ApiKeyService(
         CancellationToken cancellation
     )
     {
-        if (scopes is [] || scopes?.Except(KeyScope.All).Any() == true)
+        if (scopes is null or [] || scopes.Except(KeyScope.All).Any())
             return new Problem($"scopes: choose at least one of {string.Join(", ", KeyScope.All)}, and no other word.")
                 .WithCode("chooseOne")
                 .At("scopes");
@@ -83,7 +83,6 @@ internal sealed partial class ApiKeyService(
                 .At("sections");
         if (paths is not null)
         {
-            scopes ??= [.. KeyScope.ForArticles];
             if (scopes.Contains(KeyScope.Operate))
                 return new Problem("scopes: operate reaches the whole site. Leave out either operate or sections.")
                     .WithCode("key.wholeSite", ("scope", KeyScope.Operate))
@@ -95,17 +94,13 @@ internal sealed partial class ApiKeyService(
         }
         if (policy.FindProblem() is { } unknown)
             return unknown;
-        if (policy.Policy == SourcePolicy.ReviewAll)
-        {
-            scopes ??= [.. KeyScope.ForArticles];
-            if (scopes.Contains(KeyScope.Operate))
-                return new Problem(
-                    "scopes: a key with operate can create a key whose articles are not reviewed. "
-                        + "Leave out either operate or the policy review-all."
-                )
-                    .WithCode("key.reviewed")
-                    .At("scopes");
-        }
+        if (policy.Policy == SourcePolicy.ReviewAll && scopes.Contains(KeyScope.Operate))
+            return new Problem(
+                "scopes: a key with operate can create a key whose articles are not reviewed. "
+                    + "Leave out either operate or the policy review-all."
+            )
+                .WithCode("key.reviewed")
+                .At("scopes");
         if (label?.Length > MaxLabelLength)
             return new Problem($"label: give at most {MaxLabelLength} characters.")
                 .WithCode("tooLong", ("count", MaxLabelLength))
@@ -116,7 +111,7 @@ internal sealed partial class ApiKeyService(
         var (key, stored) = ApiKeyRecord.Create(
             PlainText.ToLine(label, MaxLabelLength),
             time.Now(),
-            scopes is not null ? string.Join(' ', KeyScope.All.Intersect(scopes)) : null
+            string.Join(' ', KeyScope.All.Intersect(scopes))
         );
         stored = stored with
         {

@@ -11,8 +11,7 @@ internal sealed record KeySettings
 
     /// <summary>
     /// Its rights: some of <c>read</c>, <c>write</c>, <c>kill</c>, <c>operate</c>, <c>members</c>, <c>subscribers</c>
-    /// and <c>comments</c>. By default all, or only the first three with <see cref="Sections"/> or the policy
-    /// <c>review-all</c>.
+    /// and <c>comments</c>. At least one is required.
     /// </summary>
     public IReadOnlyList<string>? Scopes { get; init; }
 

@@ -24,10 +24,10 @@ internal static class KeysApi
         api.MapPost("/keys", PostAsync)
             .RunsAtMostOnce()
             .ReturnsSecret()
-            .Accepts<KeySettings>(isOptional: true, "application/json")
+            .Accepts<KeySettings>("application/json")
             .WithSummary("Create an API key; only this response shows it")
             .WithDescription(
-                "Without a body, the key gets all rights. An unknown field gets 400, and a site that has 100 keys "
+                "A request without `scopes`, or with an unknown field, gets 400, and a site that has 100 keys "
                     + "responds with 409. A repetition with the same `Idempotency-Key` gets 409 instead of the key, "
                     + "even after an interrupted attempt."
             )

@@ -33,7 +33,7 @@ internal static class KeysCommand
         var id = new Argument<string>("ID") { Description = "Id of the key, from broadsheet keys list" };
         var scopes = new Option<string[]>("--scope")
         {
-            Description = $"Scope of the key: {string.Join(", ", KnownScopes)}; by default all",
+            Description = $"Scope of the key: {string.Join(", ", KnownScopes)}; at least one is required",
             HelpName = "scope",
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
@@ -66,11 +66,15 @@ internal static class KeysCommand
             }.WithAction(
                 async (site, parsed, cancellation) =>
                 {
+                    if (parsed.GetResult(scopes) is null)
+                        throw new CommandException(
+                            $"Say what the key may do with --scope, and some of: {string.Join(", ", KnownScopes)}."
+                        );
                     using var body = JsonContent.Create(
                         new
                         {
                             label = parsed.GetValue(name),
-                            scopes = parsed.GetResult(scopes) is null ? null : parsed.GetValue(scopes),
+                            scopes = parsed.GetValue(scopes),
                             sections = parsed.GetResult(sections) is null ? null : parsed.GetValue(sections),
                             policy = parsed.GetValue(policy),
                             profile = parsed.GetValue(profile),
@@ -116,7 +120,7 @@ internal static class KeysCommand
 
     private static string DescribeRights(JsonNode key)
     {
-        var scopes = key["scopes"] is JsonArray given ? string.Join(", ", given) : "all";
+        var scopes = string.Join(", ", key["scopes"]!.AsArray());
         var sections = key["sections"] is JsonArray limited ? string.Join(", ", limited) : "all";
         return $"Created the key “{key["label"]}” with the id {key["id"]}. Scopes: {scopes}. Sections: {sections}.";
     }

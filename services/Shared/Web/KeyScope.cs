@@ -27,9 +27,6 @@ public static class KeyScope
     /// <summary>Moderates comments, and reads the messages of the contact form.</summary>
     public const string Comments = "comments";
 
-    /// <summary>The default scopes of a key with a section limit, or whose work is reviewed.</summary>
-    public static readonly IReadOnlyList<string> ForArticles = [Read, Write, Kill];
-
     /// <summary>The scopes that no section can limit.</summary>
     public static readonly IReadOnlyList<string> SiteWide = [Operate, Members, Subscribers];
 

@@ -34,7 +34,11 @@ public sealed class BackupSafetyTests(BackedUpSite shared) : IClassFixture<Backe
     {
         await using var origin = await StoreSite.StartAsync("sqlite");
         var other = shared.Origin;
-        await origin.SendAsync("POST", "/api/keys", new { label = "Foreign key" });
+        await origin.SendAsync(
+            "POST",
+            "/api/keys",
+            new { label = "Foreign key", scopes = "read write kill operate".Split() }
+        );
         await origin.RunAsync(0, "backup", folder);
         Assert.Contains("another site", await other.RunAsync(2, "restore", folder, "--continue"));
         await origin.PublishAsync("bridge");

@@ -77,7 +77,11 @@ public sealed partial class ContinuedRestoreTests
         await origin.SendAsync("POST", $"/api/articles/{killed}/kill", new { reason = "Wrong" });
         foreach (var id in new[] { killed, edited })
             await copy.SendAsync("PATCH", $"/api/articles/{id}", new { headline = "Edited here" });
-        await copy.SendAsync("POST", "/api/keys", new { label = "Own key" });
+        await copy.SendAsync(
+            "POST",
+            "/api/keys",
+            new { label = "Own key", scopes = "read write kill operate".Split() }
+        );
         await origin.RunAsync(0, "backup", second);
         var output = await copy.RunAsync(0, "restore", second, "--continue");
 

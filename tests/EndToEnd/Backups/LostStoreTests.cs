@@ -102,7 +102,11 @@ public sealed class LostStoreTests
         var site = origin.Site;
         var folder = Path.Combine(site.Folder, "backup");
         await origin.PublishAsync("kept");
-        var key = await ApiCall.SendAsync(site, "POST /api/keys", new { label = "Leaked" });
+        var key = await ApiCall.SendAsync(
+            site,
+            "POST /api/keys",
+            new { label = "Leaked", scopes = "read write kill operate".Split() }
+        );
         var draft = await ApiCall.SendAsync(site, "POST /api/drafts", new { article = new { headline = "Later" } });
         await origin.RunAsync(0, "backup", folder);
         await origin.SendAsync("DELETE", $"/api/keys/{key["id"]}");

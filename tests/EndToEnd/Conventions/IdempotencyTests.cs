@@ -67,7 +67,13 @@ public sealed class IdempotencyTests(FaultySite site) : IClassFixture<FaultySite
     {
         var own = await SendAsync(site, Drafts, Draft, key);
 
-        var ofOtherKey = await SendAsync(site, Drafts, Draft, key, await CreateKeyAsync(site, new { }));
+        var ofOtherKey = await SendAsync(
+            site,
+            Drafts,
+            Draft,
+            key,
+            await CreateKeyAsync(site, new { scopes = "read write".Split() })
+        );
         var ofPerson = await SendAsync(site, Drafts, Draft, key, "On-Behalf-Of: Ann");
         var ofStranger = await SendAsync(site, Drafts, Draft, key, "Authorization: Bearer wrong");
 
@@ -91,13 +97,23 @@ public sealed class IdempotencyTests(FaultySite site) : IClassFixture<FaultySite
     [Fact]
     public async Task No_secret_is_stored()
     {
-        var created = await SendAsync(site, "POST /api/keys", new { label = word }, key);
+        var created = await SendAsync(
+            site,
+            "POST /api/keys",
+            new { label = word, scopes = "read write kill operate".Split() },
+            key
+        );
         var draft = "/api/drafts/" + (await SendAsync(site, Drafts, Draft))["id"];
         var link = (await SendAsync(site, $"POST {draft}/share", new { }, key))["shareUrl"]!;
         var comment = new { text = "Fine" };
         Assert.Equal(link, (await SendAsync(site, $"POST {draft}/comments", comment, key))["shareUrl"]);
 
-        var again = await SendAsync(site, "POST /api/keys", new { label = word }, key);
+        var again = await SendAsync(
+            site,
+            "POST /api/keys",
+            new { label = word, scopes = "read write kill operate".Split() },
+            key
+        );
         var commented = await SendAsync(site, $"POST {draft}/comments", comment, key);
 
         Assert.Equal((409, "idempotency.done"), (again.Status, again["code"]));

@@ -213,7 +213,10 @@ public sealed class HeldStoryTests(HeldStorySite site, ITestOutputHelper output)
     }
 
     private static async Task<string> CreateReviewedKeyAsync(TestStory story) =>
-        "Authorization: Bearer " + (await story.SendAsync("POST /api/keys", new { policy = "review-all" }))["key"];
+        "Authorization: Bearer "
+        + (await story.SendAsync("POST /api/keys", new { policy = "review-all", scopes = "read write kill".Split() }))[
+            "key"
+        ];
 
     private Task<TimeSpan> WaitPastAsync(DateTimeOffset end) =>
         Poll.UntilAsync("some runs of the timer", () => Task.FromResult(site.Now > end.AddSeconds(3)));

@@ -94,7 +94,10 @@ public sealed class RemovalReceiptTests(ITestOutputHelper output)
         await using var site = new DistributedSite { IsBalanced = true };
         await site.InitializeAsync();
         await site.StartInstanceAsync("ingestion");
-        using var made = await site.Operator.PostAsJsonAsync("/api/keys", new { label = "guest" });
+        using var made = await site.Operator.PostAsJsonAsync(
+            "/api/keys",
+            new { label = "guest", scopes = "read write kill operate".Split() }
+        );
         var key = JsonNode.Parse(await made.Content.ReadAsStringAsync())!;
         // Both processes have seen it.
         for (var request = 0; request < 20; request++)

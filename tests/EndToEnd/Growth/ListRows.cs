@@ -113,7 +113,7 @@ internal sealed class ListRows(
         );
         await SendAsync("POST /api/sources", new { address = url + "/feed" });
         await SendAsync("POST /api/webhooks", new { address = url + "/hook" });
-        await SendAsync("POST /api/keys", new { label = $"Key {number}" });
+        await SendAsync("POST /api/keys", new { label = $"Key {number}", scopes = "read write kill operate".Split() });
         await SendAsync("PATCH /api/site/settings", new { footer = $"Footer {number}" });
         (await NewsroomClient.CreateAsync(site, "writer")).Dispose();
     }

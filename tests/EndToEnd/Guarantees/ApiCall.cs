@@ -1,4 +1,6 @@
 using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Broadsheet.Tests.EndToEnd.Shapes;
 
 namespace Broadsheet.Tests.EndToEnd.Guarantees;
@@ -28,8 +30,13 @@ internal static class ApiCall
     }
 
     /// <summary>Creates a key, and returns the header that sends it.</summary>
-    public static async Task<string> CreateKeyAsync(TestSite site, object settings) =>
-        "Authorization: Bearer " + (await SendAsync(site, "POST /api/keys", settings))["key"];
+    public static async Task<string> CreateKeyAsync(TestSite site, object settings)
+    {
+        // A test that is not about scopes gets those for articles.
+        var body = JsonSerializer.SerializeToNode(settings)!;
+        body["scopes"] ??= new JsonArray("read", "write", "kill");
+        return "Authorization: Bearer " + (await SendAsync(site, "POST /api/keys", body))["key"];
+    }
 
     public static Task<TestStory.Reply> UploadRecordingAsync(TestSite site) =>
         SendAsync(

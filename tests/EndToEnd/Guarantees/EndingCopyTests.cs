@@ -91,7 +91,11 @@ public sealed class EndingCopyTests(OneProcessSite site) : IClassFixture<OneProc
     [Fact]
     public async Task The_links_of_a_key_end_when_it_is_removed()
     {
-        var created = await SendAsync(site, "POST /api/keys", new { label = "Leaving" });
+        var created = await SendAsync(
+            site,
+            "POST /api/keys",
+            new { label = "Leaving", scopes = "read write kill operate".Split() }
+        );
         var key = "Authorization: Bearer " + created["key"];
         var draft = await SendAsync(site, "POST /api/drafts", new { article = new { headline = "Ferry" } }, key);
         var share = (await SendAsync(site, $"POST /api/drafts/{draft["id"]}/share", new { }, key))["shareUrl"]!;

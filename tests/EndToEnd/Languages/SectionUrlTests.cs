@@ -23,7 +23,9 @@ public sealed class SectionUrlTests : IAsyncLifetime
     {
         var created = await SendAsync("POST " + Sections, new { name = "L'étang" });
         await SendAsync("POST " + Sections, new { name = "L’île", parent = "letang" });
-        var key = (await SendAsync("POST /api/keys", new { sections = "L'étang".Split() }))["key"];
+        var key = (
+            await SendAsync("POST /api/keys", new { sections = "L'étang".Split(), scopes = "read write kill".Split() })
+        )["key"];
         var path = await PublishAsync("L'étang / L’île", "Authorization: Bearer " + key);
 
         Assert.Equal(("letang", "/l-etang"), (created["id"], created["url"]));

@@ -180,7 +180,10 @@ public abstract class MediaLibraryTests(TestSite site)
         var version = ("version", item["version"]!);
         Assert.Equal(HttpStatusCode.Forbidden, (await writer.PostFormAsync(page, version, end)).StatusCode);
 
-        var key = await picture.Story.SendAsync("POST /api/keys", """{"sections":["Sport"]}""");
+        var key = await picture.Story.SendAsync(
+            "POST /api/keys",
+            """{"scopes":["read","write","kill"],"sections":["Sport"]}"""
+        );
         var sport = "Authorization: Bearer " + key["key"];
         Assert.Equal(403, (await picture.SendAsync("PATCH", new { rightsEnd = end.Item2 }, sport)).Status);
         var uses = await picture.Story.SendAsync($"GET /api/media/{picture.Id}/uses", null, sport);

@@ -88,7 +88,7 @@ public sealed class ModuleContractTests
             site,
             "PUT " + note,
             body,
-            await CreateKeyAsync(site, new { label = "چاپ" }),
+            await CreateKeyAsync(site, new { label = "چاپ", scopes = "read write kill operate".Split() }),
             "On-Behalf-Of: Ann"
         );
 

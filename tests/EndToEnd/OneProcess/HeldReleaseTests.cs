@@ -71,7 +71,12 @@ public sealed class HeldReleaseTests(OneProcessSite site) : IClassFixture<OnePro
     public async Task A_translation_waits_in_review_with_its_embargoed_original()
     {
         var original = new TestStory(site);
-        var key = (await original.SendAsync("POST /api/keys", new { policy = "review-all" }))["key"];
+        var key = (
+            await original.SendAsync(
+                "POST /api/keys",
+                new { policy = "review-all", scopes = "read write kill".Split() }
+            )
+        )["key"];
         await original.PostAsync(new { embargo = site.Now.AddHours(1) }, "Authorization: Bearer " + key);
         var translation = new TestStory(site);
 

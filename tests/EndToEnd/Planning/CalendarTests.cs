@@ -130,7 +130,16 @@ public sealed class CalendarTests(OneProcessSite site) : IClassFixture<OneProces
     public async Task The_embargo_of_a_reviewed_key_holds_although_it_names_no_source()
     {
         using var editor = await NewsroomClient.CreateAsync(site);
-        var key = await ApiCall.SendAsync(site, "POST /api/keys", new { label = marker, policy = "review-all" });
+        var key = await ApiCall.SendAsync(
+            site,
+            "POST /api/keys",
+            new
+            {
+                label = marker,
+                policy = "review-all",
+                scopes = "read write kill".Split(),
+            }
+        );
         var story = new TestStory(site);
         await story.PostAsync(new { embargo = site.Now.AddDays(4) }, "Authorization: Bearer " + key["key"]);
         Assert.True((await story.SendAsync("POST /release", new { })).Status < 300);

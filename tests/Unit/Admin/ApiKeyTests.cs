@@ -35,10 +35,13 @@ public sealed class ApiKeyTests
         using var first = service.CreateClient(
             (await File.ReadAllTextAsync(service.GetDataFilePath("api-key"))).Trim()
         );
-        using var made = await first.PostAsJsonAsync("/api/keys", new { label = "the agency" });
+        using var made = await first.PostAsJsonAsync(
+            "/api/keys",
+            new { label = "the agency", scopes = "operate".Split() }
+        );
         Assert.Equal((HttpStatusCode.Created, "no-store"), (made.StatusCode, made.Headers.CacheControl!.ToString()));
         var added = JsonNode.Parse(await made.Content.ReadAsStringAsync())!;
-        using (var unnamed = await first.PostAsync("/api/keys", null))
+        using (var unnamed = await first.PostAsJsonAsync("/api/keys", new { scopes = "read".Split() }))
             Assert.Equal(HttpStatusCode.Created, unnamed.StatusCode);
 
         using var second = service.CreateClient(GetText(added, "key"));
@@ -84,7 +87,7 @@ public sealed class ApiKeyTests
         );
         using var kept = await client.DeleteAsync("/api/keys/settings");
         Assert.Equal(HttpStatusCode.Conflict, kept.StatusCode);
-        using var made = await client.PostAsync("/api/keys", null);
+        using var made = await client.PostAsJsonAsync("/api/keys", new { scopes = "read".Split() });
         var added = GetText(JsonNode.Parse(await made.Content.ReadAsStringAsync())!, "id");
         using var removed = await client.DeleteAsync($"/api/keys/{added}");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
@@ -133,7 +136,15 @@ public sealed class ApiKeyTests
     {
         await using var service = await IngestionFixture.StartAsync();
         using var all = service.CreateClient();
-        using var made = await all.PostAsJsonAsync("/api/keys", new { policy = "review-all", profile = "dpa" });
+        using var made = await all.PostAsJsonAsync(
+            "/api/keys",
+            new
+            {
+                scopes = "read write kill".Split(),
+                policy = "review-all",
+                profile = "dpa",
+            }
+        );
         using var agency = service.CreateClient(GetText((await made.Content.ReadFromJsonAsync<JsonNode>())!, "key"));
         using var forbidden = await agency.PostAsync("/api/keys", null);
         Assert.Equal(HttpStatusCode.Forbidden, forbidden.StatusCode);
@@ -145,8 +156,8 @@ public sealed class ApiKeyTests
 
     [Theory]
     [InlineData("""{"policy":"review-all","scopes":["write","operate"]}""", "scopes: ")]
-    [InlineData("""{"policy":"review"}""", "policy: choose one of review-doubtful")]
-    [InlineData("""{"profile":"gazette"}""", "profile: choose one of")]
+    [InlineData("""{"scopes":["write"],"policy":"review"}""", "policy: choose one of review-doubtful")]
+    [InlineData("""{"scopes":["write"],"profile":"gazette"}""", "profile: choose one of")]
     public async Task A_key_with_an_impossible_policy_is_rejected(string settings, string message)
     {
         await using var service = await IngestionFixture.StartAsync();
@@ -154,6 +165,27 @@ public sealed class ApiKeyTests
         using var rejected = await all.PostAsJsonAsync("/api/keys", JsonNode.Parse(settings));
         Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
         Assert.Contains(message, await rejected.Content.ReadAsStringAsync());
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("""{"label":"agency"}""")]
+    [InlineData("""{"scopes":null}""")]
+    [InlineData("""{"sections":["Sport"]}""")]
+    [InlineData("""{"policy":"review-all"}""")]
+    public async Task A_new_key_needs_scopes_and_the_first_key_has_all(string settings)
+    {
+        await using var service = await IngestionFixture.StartAsync(("Ingestion:ApiKey", null));
+        var key = await File.ReadAllTextAsync(service.GetDataFilePath("api-key"));
+        using var first = service.CreateClient(key.Trim());
+        using var body = new StringContent(settings, null, "application/json");
+
+        using var rejected = await first.PostAsync("/api/keys", body);
+
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+        Assert.Contains("scopes: choose at least one", await rejected.Content.ReadAsStringAsync());
+        var scopes = Assert.Single(await ListKeysAsync(first))!["scopes"]!.AsArray();
+        Assert.Equal(Broadsheet.Web.KeyScope.All, scopes.Select(scope => (string?)scope));
     }
 
     [Fact]
@@ -177,7 +209,10 @@ public sealed class ApiKeyTests
     {
         await using var service = await IngestionFixture.StartAsync();
         using var all = service.CreateClient();
-        using var made = await all.PostAsJsonAsync("/api/keys", new { sections = new[] { "News" } });
+        using var made = await all.PostAsJsonAsync(
+            "/api/keys",
+            new { scopes = "read write kill".Split(), sections = "News".Split() }
+        );
         using var limited = service.CreateClient(
             (await made.Content.ReadFromJsonAsync<JsonNode>())!["key"]!.ToString()
         );

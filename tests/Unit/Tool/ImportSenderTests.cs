@@ -42,7 +42,12 @@ public sealed class ImportSenderTests : IDisposable
         using var admin = site.CreateClient();
         using var created = await admin.PostAsJsonAsync(
             "/api/keys",
-            new { label = "freelancer", policy = "review-all" }
+            new
+            {
+                label = "freelancer",
+                policy = "review-all",
+                scopes = "read write kill".Split(),
+            }
         );
         var key = await created.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonNode>();
         using var client = site.CreateClient((string?)key!["key"]);
