@@ -72,6 +72,6 @@ internal static class DoctorCommand
         Uri.TryCreate(facts.Status?.Address, UriKind.Absolute, out var url)
         && !url.IsLoopback
         && url.Host != facts.Address.Host
-            ? $"\nTo check the public URL, its proxy and its certificate too, add --to {facts.Status!.Address} --key KEY"
+            ? $"\nTo check the public URL, proxy and certificate too, add --to {facts.Status!.Address} --key KEY"
             : "";
 }
