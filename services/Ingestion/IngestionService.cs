@@ -118,6 +118,7 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
                         .Select(source => source.Name),
                 ],
                 PausedSources = [.. feeds.Where(source => source.PausedBy == "failures").Select(source => source.Name)],
+                SourcesWithoutPolicy = [.. feeds.Where(source => source.Policy is null).Select(source => source.Name)],
                 SourcesWithoutHub =
                 [
                     .. feeds

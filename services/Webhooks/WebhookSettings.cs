@@ -1,6 +1,9 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Webhooks;
 
 /// <summary>A request to add a webhook.</summary>
+[SentBack(typeof(WebhookReport))]
 internal sealed record WebhookSettings
 {
     /// <summary>

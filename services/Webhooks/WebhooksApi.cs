@@ -63,7 +63,7 @@ internal static class WebhooksApi
         WebhookService webhooks
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request, isContent: false);
+        var settings = await RequestBody.ReadJsonAsync<WebhookSettings>(request);
         var added = settings.Ok
             ? await webhooks.AddAsync(
                 settings.Value,
@@ -102,7 +102,7 @@ internal static class WebhooksApi
         WebhookService webhooks
     )
     {
-        var replay = await RequestBody.ReadJsonAsync<ReplayRequest>(request, isContent: false);
+        var replay = await RequestBody.ReadJsonAsync<ReplayRequest>(request);
         var report = replay.Ok
             ? await webhooks.ReplayAsync(id, replay.Value, request.HttpContext.RequestAborted)
             : replay.Problem;

@@ -61,6 +61,8 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
         );
         await CheckPageAsync(page, "found");
         await page.GetByLabel("Default section").FillAsync("News / Island");
+        Assert.Equal(0, await page.Locator("[name=policy]:checked").CountAsync());
+        await page.GetByLabel("A feed of items that are already public").CheckAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Add this source" }).ClickAndWaitAsync();
 
         Assert.Equal("The Island Paper", await page.Locator("h1").InnerTextAsync());
@@ -107,6 +109,9 @@ public sealed class OperatorPagesTests(BrowserFixture browser) : IClassFixture<B
                     ),
                 }
             );
+        await page.GetByRole(AriaRole.Group, new() { Name = "What are the feeds in this file?" })
+            .GetByLabel("Somebody who may send things early")
+            .CheckAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Import sources" }).ClickAndWaitAsync();
         Assert.Contains("1 source added", await page.GetByRole(AriaRole.Status).InnerTextAsync());
         await browser.Site.ExpectAsync("what is wrong with it", async () =>

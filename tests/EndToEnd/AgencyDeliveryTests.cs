@@ -19,8 +19,7 @@ public abstract class AgencyDeliveryTests(TestSite site)
     [Fact, Trait("level", "quick")]
     public async Task Agency_articles_corrections_and_kills_reach_the_site()
     {
-        using var answer = await site.Operator.PostAsync(
-            "/api/documents",
+        using var answer = await site.PostAsAgencyAsync(
             Xml(
                 $"<newsMessage><itemSet>{CreateItem(1, 1, "Ferry runs agian")}{CreateItem(2, 1, "Ferry fares")}<planningItem guid=\"p\"/></itemSet></newsMessage>"
             )
@@ -69,6 +68,7 @@ public abstract class AgencyDeliveryTests(TestSite site)
             "/api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 name = run,
                 address = $"http://{site.TestHostName}:{server.Port}/item.json",
                 language = "en",

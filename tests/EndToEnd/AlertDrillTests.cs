@@ -65,7 +65,12 @@ public sealed class AlertDrillTests(ITestOutputHelper output)
         });
         using var added = await site.Operator.PostAsJsonAsync(
             "/api/sources",
-            new { name = "Courier", address = $"http://127.0.0.1:{publisher.Port}/feed.xml" }
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                name = "Courier",
+                address = $"http://127.0.0.1:{publisher.Port}/feed.xml",
+            }
         );
         var source = JsonNode.Parse(await added.Content.ReadAsStringAsync())!["id"]!.GetValue<string>();
         var article = await site.PostArticleAsync(Article("First words"));

@@ -33,8 +33,8 @@ public abstract class ArticleTimingTests(TestSite site)
     public async Task A_whole_article_names_the_embargo_that_it_drops(string line)
     {
         await story.PostAsync(new { embargo = Later });
-        var sent = await story.SendAsync(line, story.Create(new { embargoo = Later }));
-        Assert.Equal(("embargo", "embargoo"), (sent["cleared.0"], sent["ignored.0"]));
+        var sent = await story.SendAsync(line, story.Create(new { embargo = (string?)null }));
+        Assert.Equal("embargo", sent["cleared.0"]);
     }
 
     [Fact]

@@ -175,7 +175,7 @@ public abstract class DraftTests(TestSite site)
             );
             Assert.Contains("newer copy", (await SendAsync("POST /publish", null, 409))["detail"]);
         }
-        await SendAsync("POST /publish", new { overwrites = !isReleased }, 200);
+        await SendAsync("POST /publish", new { overwrites = !isReleased, confirmsHolds = true }, 200);
         var stored = await story.ReadAsync();
         Assert.Equal(("Our headline", story.Body), (stored["article.headline"], stored["article.body"]));
     }
@@ -214,7 +214,7 @@ public abstract class DraftTests(TestSite site)
         await story.SendWireAsync(new { ednote = "Hold until Friday" });
         Assert.Equal("Draft", (await OpenAsync())["state"]);
         await EditAsync("headline", "Our headline");
-        Assert.Equal("published", (await SendAsync("POST /publish", null, 200))["outcome"]);
+        Assert.Equal("published", (await SendAsync("POST /publish", new { confirmsHolds = true }, 200))["outcome"]);
         Assert.Equal("Our headline", (await story.SendAsync("GET /versions"))["0.headline"]);
     }
 

@@ -46,6 +46,7 @@ public abstract class DuplicateArticleTests(TestSite site)
                 "/api/sources",
                 new
                 {
+                    policy = TestSite.AgencyPolicy,
                     name = $"{run} {name}",
                     address = $"http://{site.TestHostName}:{server.Port}/{name}.xml",
                     language = "en",

@@ -93,14 +93,16 @@ public abstract class EditedReleaseTests(TestSite site)
     }
 
     [Fact]
-    public async Task An_edited_update_ends_the_hold_on_an_article_under_embargo()
+    public async Task An_edited_update_ends_the_hold_on_an_article_but_not_its_embargo()
     {
         await story.SendWireAsync(new { embargoed = Later });
         await story.ReadAsync();
         await story.SendWireAsync(new { headline = "Second " + story.Marker, ednote = Note });
         Assert.StartsWith("2200", (await story.ReadAsync())["article.embargo"]);
         await story.SendAsync("POST /release", new { changes = new { headline = "Edited " + story.Marker } });
-        await story.WaitForPageAsync("Edited " + story.Marker);
+        var released = await story.ReadAsync();
+        Assert.Equal(("Edited " + story.Marker, "embargoed"), (released["article.headline"], released["state"]));
+        Assert.StartsWith("2099", released["article.embargo"]);
         Assert.DoesNotContain("Second", (await story.SendAsync("GET /versions")).Text);
     }
 

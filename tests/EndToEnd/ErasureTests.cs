@@ -61,7 +61,12 @@ public sealed class ErasureTests
         var source = await store.SendAsync(
             "POST",
             "/api/sources",
-            new { name = "Wire", address = $"http://127.0.0.1:{server.Port}/feed" }
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                name = "Wire",
+                address = $"http://127.0.0.1:{server.Port}/feed",
+            }
         );
         var copy = await site.ExpectValueAsync("the source's copy", async () =>
             (await store.GetAsync("/api/backup/receipts"))

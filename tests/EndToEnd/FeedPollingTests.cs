@@ -127,6 +127,7 @@ public abstract class FeedPollingTests(TestSite site) : WebServerTestBase(site.T
             "/api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 name = $"Source {run} {path}",
                 address = GetAddress(path),
                 section = $"Feeds {run}",

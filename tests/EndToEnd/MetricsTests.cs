@@ -132,7 +132,12 @@ public abstract class MetricsTests(TestSite site, IReadOnlyDictionary<string, Ur
         });
         using var source = await site.Operator.PostAsJsonAsync(
             "/api/sources",
-            new { address = $"http://{site.TestHostName}:{feed.Port}/{section}.xml", name = section }
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                address = $"http://{site.TestHostName}:{feed.Port}/{section}.xml",
+                name = section,
+            }
         );
         var answer = await source.Content.ReadAsStringAsync();
         Assert.True(source.IsSuccessStatusCode, answer);

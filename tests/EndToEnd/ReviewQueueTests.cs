@@ -88,15 +88,12 @@ public abstract class ReviewQueueTests(TestSite site)
         var held = await story.ReadAsync();
         Assert.Equal(("embargoed", "Wire " + story.Marker), (held["state"], held["article.headline"]));
         Assert.StartsWith("2200", held["article.embargo"]);
-        Assert.Contains("stays under embargo", held["review.reasons.1"]);
+        Assert.Contains("stays under embargo", held["review.reasons"]);
 
         await story.SendAsync(decision);
         var decided = await story.ReadAsync();
         Assert.Equal(headline + story.Marker, decided["article.headline"]);
-        if (decision == "POST /reject")
-            Assert.Equal(("embargoed", before), (decided["state"], decided["article.embargo"]));
-        else
-            await story.WaitForPageAsync(headline);
+        Assert.Equal(("embargoed", before), (decided["state"], decided["article.embargo"]));
     }
 
     [Fact]
@@ -148,10 +145,13 @@ public abstract class ReviewQueueTests(TestSite site)
     [Theory]
     [InlineData("canceled", "withdrawn")]
     [InlineData("usable", "published")]
-    public async Task A_kill_or_a_version_without_doubts_takes_its_item_out_of_the_queue(string pubstatus, string state)
+    public async Task A_kill_or_a_version_that_states_its_time_takes_its_item_out_of_the_queue(
+        string pubstatus,
+        string state
+    )
     {
         await story.SendWireAsync(new { ednote = Note });
-        await story.SendWireAsync(new { pubstatus });
+        await story.SendWireAsync(new { pubstatus, embargoed = site.Now.AddMinutes(-1) });
         Assert.Equal(state, (await story.ReadAsync())["state"]);
         Assert.Null((await ListAsync("review"))["articles.0"]);
         Assert.Equal(409, (await story.SendAsync("POST /release")).Status);
@@ -202,9 +202,9 @@ public abstract class ReviewQueueTests(TestSite site)
                 body_text = "It is open.",
                 ednote = Note,
             });
-        var sent = JsonNode.Parse((await story.SendAsync("POST /api/documents", new { items })).Text)![
-            "articles"
-        ]!.AsArray();
+        var sent = JsonNode.Parse(
+            (await story.SendAsync("POST /api/documents", new { items }, await site.GetAgencyHeaderAsync())).Text
+        )!["articles"]!.AsArray();
         var listed = new List<string?>();
         for (var (after, pages) = ("", 0); after is not null && pages < 5; pages++)
         {

@@ -41,6 +41,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
             "/api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 address = GetAddress("/"),
                 fullContent = true,
                 sectionRules = new[] { new { match = "/story", section = $"Ruled {run}" } },
@@ -68,6 +69,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
             "/api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 name = "Locked " + run,
                 address = GetAddress("/locked.xml"),
                 credentials = new { user = "reader", password = "never-shown" },
@@ -92,6 +94,7 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
             "/api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 name = "Moved " + run,
                 address = GetAddress("/gone.xml"),
                 alternateAddresses = new[] { GetAddress("/locked.xml"), GetAddress("/other.xml") },
@@ -110,7 +113,12 @@ public abstract class SourceManagementTests(TestSite site) : WebServerTestBase(s
         var added = await SendRequestAsync(
             HttpMethod.Post,
             "/api/sources",
-            new { name = "Gone " + run, address = GetAddress("/gone.xml") }
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                name = "Gone " + run,
+                address = GetAddress("/gone.xml"),
+            }
         );
         await SendRequestAsync(HttpMethod.Post, $"/api/sources/{ReadId(added)}/poll");
         var state = await SendRequestAsync(HttpMethod.Get, $"/api/sources/{ReadId(added)}");

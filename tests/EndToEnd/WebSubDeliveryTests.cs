@@ -32,6 +32,7 @@ public abstract class WebSubDeliveryTests(TestSite site) : WebServerTestBase(sit
             "/api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 name = "Pushed " + run,
                 address = GetAddress("/feed.xml"),
                 section = "Pushed " + run,

@@ -99,7 +99,12 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
         await using var server = await LocalWebServer.StartAsync(context => context.Response.WriteAsync(feed));
         using var added = await site.Operator.PostAsJsonAsync(
             "/api/sources",
-            new { name = run, address = $"http://127.0.0.1:{server.Port}/" }
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                name = run,
+                address = $"http://127.0.0.1:{server.Port}/",
+            }
         );
         var source = $"/api/sources/{(await added.Content.ReadFromJsonAsync<JsonNode>())!["id"]}";
         await PollAsync(feed);
@@ -137,7 +142,7 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
 
     private async Task<string?> SendAsync(string document)
     {
-        using var response = await site.Operator.PostAsync("/api/documents", new StringContent(document));
+        using var response = await site.PostAsAgencyAsync(new StringContent(document));
         Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
         return (string?)(await response.Content.ReadFromJsonAsync<JsonNode>())!["notice"];
     }
@@ -160,7 +165,9 @@ public abstract class WireOrderTests(TestSite site, string dropFolder)
             "--journal",
             folder + ".journal",
             "--failed",
-            folder + ".failed"
+            folder + ".failed",
+            "--key",
+            (await site.GetAgencyHeaderAsync()).Split(' ')[^1]
         );
         Assert.True(code == 0, output);
         return output;

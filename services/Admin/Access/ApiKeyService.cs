@@ -33,7 +33,7 @@ internal sealed partial class ApiKeyService(
             key.LastUsed,
             ToList(key.Scopes),
             key.Sections?.Split(' '),
-            key.Policy ?? SourcePolicy.ReviewDoubtful,
+            key.Policy,
             key.Profile
         ));
         var configured = new KeyReport(
@@ -42,8 +42,7 @@ internal sealed partial class ApiKeyService(
             null,
             null,
             null,
-            KeyScope.All,
-            Policy: SourcePolicy.ReviewDoubtful
+            KeyScope.All
         )
         {
             CallerId = keys.ConfiguredId,
@@ -128,7 +127,7 @@ internal sealed partial class ApiKeyService(
             stored.MadeAt,
             ToList(stored.Scopes),
             stored.Sections?.Split(' '),
-            stored.Policy ?? SourcePolicy.ReviewDoubtful,
+            stored.Policy,
             stored.Profile
         );
     }

@@ -13,7 +13,9 @@ namespace Broadsheet.Admin.Access;
 /// <c>comments</c>.
 /// </param>
 /// <param name="Sections">Paths of the sections to which it is limited; absent for all.</param>
-/// <param name="Policy">Its review policy: <c>review-doubtful</c>, <c>review-all</c> or <c>explicit-only</c>.</param>
+/// <param name="Policy">
+/// Its review policy: <c>explicit-only</c>, <c>review-doubtful</c> or <c>review-all</c>; absent if it has none.
+/// </param>
 /// <param name="Profile">The agency whose conventions its articles follow; absent for none.</param>
 internal sealed record KeyReport(
     string Id,

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace Broadsheet.Admin.Keys;
 
 /// <summary>A request to create an API key. A site can have 100 keys.</summary>
@@ -21,13 +18,12 @@ internal sealed record KeySettings
     /// </summary>
     public IReadOnlyList<string>? Sections { get; init; }
 
-    /// <summary>Review policy: <c>review-doubtful</c> (default), <c>review-all</c> or <c>explicit-only</c>.</summary>
+    /// <summary>
+    /// Review policy: <c>explicit-only</c>, <c>review-doubtful</c> or <c>review-all</c>. Without one, the key publishes
+    /// the API's own JSON and saved pages at once, and its other documents wait for an editor.
+    /// </summary>
     public string? Policy { get; init; }
 
     /// <summary>The agency whose conventions its articles follow, like <c>dpa</c>. None if left out.</summary>
     public string? Profile { get; init; }
-
-    /// <summary>Other fields. They are rejected, because a misspelt limit would give the key every right.</summary>
-    [JsonExtensionData]
-    public Dictionary<string, JsonElement>? Unknown { get; init; }
 }

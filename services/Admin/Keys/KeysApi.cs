@@ -2,7 +2,6 @@ using Broadsheet.Admin.Access;
 using Broadsheet.Api;
 using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
-using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Broadsheet.Admin.Keys;
@@ -49,10 +48,6 @@ internal static class KeysApi
     )
     {
         var settings = await RequestBody.ReadOptionalJsonAsync<KeySettings>(request);
-        if (settings.Value?.Unknown?.Keys.FirstOrDefault() is { } unknown)
-            settings = new Problem(
-                $"{PlainText.Truncate(unknown, 40)}: a key has only label, scopes, sections, policy and profile."
-            );
         var added = settings.Ok
             ? await keys.AddAsync(
                 settings.Value.Label,

@@ -57,7 +57,7 @@ internal static class KeyPages
             {page.Field("label", "keys.label", attributes: "maxlength=100 autocomplete=off dir=auto")}
             <fieldset data-field="scopes" class="fields"><legend>{page["keys.scopes"]}</legend>{scopes}</fieldset>
             {page.Lines("sections", "keys.sections", [])}
-            {SourcePolicyFields.Render(page)}{page.Button("keys.add")}
+            {SourcePolicyFields.RenderForKey(page)}{page.Button("keys.add")}
             """
         );
         return SafeHtml.Join([

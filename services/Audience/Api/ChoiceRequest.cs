@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace Broadsheet.Audience.Api;
 
 /// <summary>A reader's consent to a newsletter or an opt-out, as another system has recorded it.</summary>
@@ -9,9 +6,4 @@ namespace Broadsheet.Audience.Api;
 /// An id from <c>newsletters</c> in the site's settings. Unsubscribing without one ends all.
 /// </param>
 /// <param name="Time">Time of the choice. Without it, a no counts from now and a yes overrules no opt-out.</param>
-internal sealed record ChoiceRequest(string? Email, string? Newsletter = null, DateTimeOffset? Time = null)
-{
-    /// <summary>Fields that this request does not have.</summary>
-    [JsonExtensionData]
-    public Dictionary<string, JsonElement>? Unknown { get; init; }
-}
+internal sealed record ChoiceRequest(string? Email, string? Newsletter = null, DateTimeOffset? Time = null);

@@ -106,13 +106,7 @@ internal static class MembersApi
             .ProducesProblem(409)
             .ProducesProblem(502);
         api.MapPut("/members/{id}/grants/{tier}", (string id, string tier, HttpRequest request, MemberDesk desk) =>
-                HandleAsync(request, async (GrantTerms body) =>
-                    body.Unknown?.Keys.FirstOrDefault() is { } unknown
-                        ? new Problem(
-                            $"{UnknownFields.Shorten(unknown)}: a grant has only the field end. Nothing was changed."
-                        )
-                        : await desk.GrantAsync(id, new(tier, body.End, GrantOrigin.Api))
-                )
+                HandleAsync(request, (GrantTerms body) => desk.GrantAsync(id, new(tier, body.End, GrantOrigin.Api)))
             )
             .Accepts<GrantTerms>("application/json")
             .Audit("members.granted")

@@ -56,12 +56,6 @@ internal sealed class SubscriberDesk(
     public async Task<Result<SubscriberReport>> ChooseAsync(ChoiceRequest request, bool isSubscribed)
     {
         var now = time.Now();
-        // A mistyped field would end all newsletters instead of one.
-        if (request.Unknown?.Keys.FirstOrDefault() is { } unknown)
-            return new Problem(
-                $"{UnknownFields.Shorten(unknown)}: give only the fields email, newsletter and time. "
-                    + "Nothing was changed."
-            );
         if (isSubscribed && request.Time > now + ClockTolerance)
             return new Problem("time: this is in the future. Give the time at which the reader chose.");
         if (isSubscribed && request.Newsletter is null)

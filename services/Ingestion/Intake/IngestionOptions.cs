@@ -73,8 +73,15 @@ internal sealed class IngestionOptions : IValidatableObject
     /// </summary>
     public string DropFolder { get; set; } = "drop";
 
-    /// <summary>Review policy of the drop folder: review-doubtful, review-all or explicit-only.</summary>
-    public string DropPolicy { get; set; } = SourcePolicy.ReviewDoubtful;
+    /// <summary>
+    /// Review policy of the drop folder: review-doubtful, review-all or explicit-only. Without it, every article waits
+    /// for an editor, but exports of WordPress and Ghost are imported.
+    /// </summary>
+    public string? DropPolicy
+    {
+        get;
+        set => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
 
     /// <summary>
     /// Agency profile of the drop folder, such as reuters. Without it, the format of each file decides.
@@ -126,9 +133,12 @@ internal sealed class IngestionOptions : IValidatableObject
     {
         var name = path.Split(Path.DirectorySeparatorChar)[0];
         return new(
-            DropPolicies.GetValueOrDefault(name, DropPolicy),
+            DropPolicies.GetValueOrDefault(name) ?? DropPolicy,
             DropProfiles.GetValueOrDefault(name) ?? DropProfile
-        );
+        )
+        {
+            Sender = SenderKind.DropFolder,
+        };
     }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Broadsheet.Content.Articles;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
@@ -82,7 +83,7 @@ internal sealed class IntakeProgress(
                 .Select(folder => Path.Combine(AppContext.BaseDirectory, folder!))
                 .Where(Directory.Exists)
                 .SelectMany(folder => Directory.EnumerateFiles(folder, "*.json"))
-                .Select(path => JsonInput.Parse<ArticleRequest>(File.ReadAllBytes(path)).Value?.Guid)
+                .Select(path => JsonInput.Parse<JsonObject>(File.ReadAllBytes(path)).Value?["guid"]?.ToString())
                 .Where(guid => !string.IsNullOrWhiteSpace(guid))
                 .Select(guid => ArticleIdentity.GetId(ClientDefaults.Create(site, null).Key, guid, null, "", ""))
                 .Distinct(),

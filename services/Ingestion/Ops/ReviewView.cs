@@ -1,5 +1,7 @@
+using System.Globalization;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Ingestion.Policy;
 using Broadsheet.Ingestion.Sources.Polling;
@@ -52,7 +54,7 @@ internal static class ReviewView
             <p class="quiet">{Facts(page, item)}</p></div>
             {OpsPage.Notice(page.Problem?.Detail, bad: true)}
             {OpsPage.Notice(item.Decision is null ? null : page["review.decision", item.Decision])}
-            {Section(page["review.reasons"], pending.Doubts.Select(Line))}
+            {Section(page["review.reasons"], pending.ListReasons().Select(Line))}
             {Section(page["review.notes"], notes.Select(Line))}
             {SafeHtml.If(isUpdate, () =>
                 SafeHtml.Format($"""<p><a href="/articles/{item.Id}">{page["review.update"]}</a></p>""")
@@ -91,7 +93,7 @@ internal static class ReviewView
             {Form("release", SafeHtml.Format(
                 $"""
                 <label class="field">{page["review.time", page.Zone.Id]}
-                <input type="datetime-local" name="time" required>
+                <input type="datetime-local" name="time" value="{FormatReading(page, item.Pending!)}" required>
                 </label><button>{page["review.schedule"]}</button>
                 """
             ))}
@@ -135,4 +137,9 @@ internal static class ReviewView
         SafeHtml.If(lines.Any(), () =>
             SafeHtml.Format($"""<section class="prose"><h2>{title}</h2><ul class="list">{lines}</ul></section>""")
         );
+
+    private static string? FormatReading(OpsPage page, PendingArticle pending) =>
+        pending.SuggestedTime is { } reading
+            ? TimeZoneInfo.ConvertTime(reading, page.Zone).ToString("yyyy-MM-ddTHH:mm", CultureInfo.InvariantCulture)
+            : null;
 }

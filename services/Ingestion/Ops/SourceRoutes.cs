@@ -26,6 +26,7 @@ internal static class SourceRoutes
         );
         pages.MapPost("/sources/find", FindFeedsAsync);
         pages.MapPost("/sources/add", AddAsync);
+        pages.MapPost("/sources/policy", ChoosePolicyAsync);
         // The file may be as large as a body of the API.
         var upload = new FormLimit(ArticleFile.MaxBytes + 16 * 1024, TakesFile: true);
         pages.MapPost("/sources/import", ImportAsync).WithMetadata(upload);
@@ -83,13 +84,25 @@ internal static class SourceRoutes
         return request.Finish($"sources/{added.Value.Id}", "source.added", added.Value.Name);
     }
 
+    private static async Task<IResult> ChoosePolicyAsync(OpsRequest request, SourceService sources)
+    {
+        var ids = request.Form["source"].OfType<string>().ToHashSet();
+        var policy = request.Form["policy"].ToString();
+        if (ids.Count == 0 || !SourcePolicy.Names.Contains(policy))
+            return await ListAsync(request, sources, new(request.Page["sources.chooseBoth"]));
+        var all = await sources.ListAsync(request.Aborted);
+        var names = string.Join(", ", all.Where(source => ids.Contains(source.Id)).Select(source => source.Name));
+        var released = await sources.ChooseFirstPolicyAsync(ids, policy, request.Aborted);
+        return request.Finish("sources", "source.policy", names, released);
+    }
+
     private static async Task<IResult> ImportAsync(OpsRequest request, SourceService sources)
     {
         if (request.Form.Files["file"] is not { Length: > 0 and <= ArticleFile.MaxBytes } file)
             return await ListAsync(request, sources, new(request.Page["sources.badFile"]));
         using var content = new MemoryStream();
         await file.CopyToAsync(content, request.Aborted);
-        var report = await sources.ImportAsync(content.ToArray(), request.Aborted);
+        var report = await sources.ImportAsync(content.ToArray(), request.Form["policy"], request.Aborted);
         if (!report.Ok)
             return await ListAsync(request, sources, report.Problem);
         var (added, known, refused) = report.Value;

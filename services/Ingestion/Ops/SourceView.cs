@@ -29,6 +29,7 @@ internal static partial class SourceView
             {page.Heading(source.Name, source.Address, page.Back("sources", "sources.all"))}
             <p>{State(page, source)}</p>
             {Notice(DescribeFailure(page, source), bad: true)}{Notice(source.AnnouncedMove)}
+            {ExplainWaiting(page, source)}
             <div class="row">{page.Action(path + "/poll", "sources.poll", "primary")}
             {(source.PausedBy is null
                 ? page.Action(path + "/pause", "sources.pause")
@@ -71,6 +72,15 @@ internal static partial class SourceView
             {page.Secret("password", "sources.password")}{page.Secret("token", "sources.token")}</div>
             """
         );
+
+    private static SafeHtml ExplainWaiting(OpsPage page, SourceReport source)
+    {
+        if (source.Policy is not (null or SourcePolicy.ReviewAll))
+            return default;
+        var reason = source.Policy is null ? page["sources.waitsForChoice"] : page["sources.waitsForEditor"];
+        var queue = page.Link(page.Root == "/ops" ? "review" : "inbox", page["sources.showWaiting"]);
+        return SafeHtml.Format($"""<p class="notice warn">{reason} {queue}</p>""");
+    }
 
     private static string? DescribeFailure(OpsPage page, SourceReport source) =>
         source.LastError is null ? null

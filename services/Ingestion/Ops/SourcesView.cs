@@ -41,7 +41,7 @@ internal static class SourcesView
                 "sources.file",
                 attributes: "type=file accept=.opml,.xml,text/x-opml,application/xml required"
             )}
-            {page.Button("sources.import", null)}
+            {SourcePolicyFields.RenderQuestion(page, "policy.ofFile")}{page.Button("sources.import", null)}
             """
         );
         return SafeHtml.Format(
@@ -50,13 +50,14 @@ internal static class SourcesView
                 page["sources.title"],
                 page["sources.summary", ("count", sources.Count), ("failing", failing), ("paused", paused)]
             )}
+            {PolicyForm(page, [.. sources.Where(source => source.Policy is null)])}
             <section class="card"><h2>{page["sources.add"]}</h2>{page.Form("sources/find", "line", find)}
             <details {(page.Entered?.ContainsKey("name") == true ? "open" : "")}>
             <summary>{page["sources.protected"]}</summary>{page.Form("sources/add", "stack", add)}</details></section>
             {page.Entries(rows, "sources.none")}
             <section class="card"><h2>{page["sources.exchange"]}</h2>
             <p class="quiet">{page["sources.aboutOpml"]} {page.Link("sources.opml", page["sources.export"])}</p>
-            {page.Form("sources/import", "line", import, takesFile: true)}</section>
+            {page.Form("sources/import", "stack", import, takesFile: true)}</section>
             """
         );
     }
@@ -71,6 +72,22 @@ internal static class SourcesView
             ),
             .. feeds.Select(feed => page.Form("sources/add", "card", Candidate(page, feed))),
         ]);
+
+    // Nothing is ticked, because the choice publishes what has waited.
+    private static SafeHtml PolicyForm(OpsPage page, IReadOnlyList<SourceReport> undecided)
+    {
+        if (undecided is [])
+            return default;
+        var boxes = undecided.Select(source => page.Choice("source", source.Id, source.Name));
+        var fields = SafeHtml.Format(
+            $"""
+            <h2>{page["sources.undecided"]}</h2>{Line(page["sources.undecidedHelp"])}
+            <fieldset class="fields"><legend>{page["sources.title"]}</legend>{boxes}</fieldset>
+            {SourcePolicyFields.RenderQuestion(page, "policy.ofTicked")}{page.Button("sources.choose")}
+            """
+        );
+        return page.Form("sources/policy", "card", fields);
+    }
 
     // An agency's items are not requested before it is added.
     private static SafeHtml Candidate(OpsPage page, FeedCandidate feed) =>
@@ -108,6 +125,7 @@ internal static class SourcesView
                     $"{page["sources.next"]}: {SourceView.DescribeNextPoll(page, source)}"
                 ),
                 Line(source.LastError, "failing"),
+                Line(source.Policy is null ? page["sources.waits"] : null, "failing"),
                 Line(
                     source.Conflicts.Count > 0 ? page["sources.conflictCount", source.Conflicts.Count] : null,
                     "failing"

@@ -13,6 +13,9 @@ internal static class EmbargoRule
     private const int MaxLineLength = 8_000;
     private const int MaxQuote = 200;
 
+    // A missing time may be the end of its day, and a missing zone up to 26 hours later than ours.
+    private static readonly TimeSpan MaxMisreading = TimeSpan.FromHours(50);
+
     public static ArticleDraft Apply(ArticleDraft draft, DateTimeOffset now)
     {
         var (given, written) = (draft.Embargo, draft.FirstPublished);
@@ -50,20 +53,21 @@ internal static class EmbargoRule
         DateTimeOffset now
     )
     {
+        // The line stays, because the editor has to read it.
+        if (given is null && notice is { IsAboutText: true, IsExact: false } && notice.End > now - MaxMisreading)
+            return Suggest(draft, notice.End, $"The embargo notice does not state date, time and zone: {Quote(line)}");
         if (notice.IsWholeLine)
             draft = Remove(line, draft);
         // The embargo field wins. Only words that name a later end, for an item that would be public now, need a look.
         if (given is not null)
-            return draft.AddDoubt(
-                given <= now && notice.End > now
-                    ? $"The embargo field has passed, but the text says {Quote(line)}"
-                    : null
-            );
+            return given <= now && notice.End > now
+                ? Suggest(draft, notice.End, $"The embargo field has passed, but the text says {Quote(line)}")
+                : draft;
         return notice switch
         {
             { End: null } => draft.AddDoubt($"No exact time can be read from the embargo notice {Quote(line)}"),
             { End: { } end } when end <= draft.Embargo || end <= now && !notice.IsAboutText => draft,
-            { IsAboutText: false } => draft.AddDoubt($"This may be an embargo notice: {Quote(line)}"),
+            { IsAboutText: false } => Suggest(draft, notice.End, $"This may be an embargo notice: {Quote(line)}"),
             { End: { } end } => draft with
             {
                 Embargo = end,
@@ -77,6 +81,12 @@ internal static class EmbargoRule
             },
         };
     }
+
+    private static ArticleDraft Suggest(ArticleDraft draft, DateTimeOffset? reading, string doubt) =>
+        draft.AddDoubt(doubt) with
+        {
+            SuggestedTime = new[] { draft.SuggestedTime, reading }.Max(),
+        };
 
     private static ArticleDraft Remove(string notice, ArticleDraft draft)
     {

@@ -12,8 +12,6 @@ namespace Broadsheet.Ingestion.Policy;
 /// </summary>
 internal static class PublicationPolicy
 {
-    public const string ReviewAllReason = "The sender's policy is to review everything.";
-
     /// <param name="draft">The item as its parser reported it.</param>
     /// <param name="source">The settings of its source, drop folder or key.</param>
     /// <param name="timeZone">The publication's zone, for notices whose sender has no known one.</param>
@@ -30,7 +28,7 @@ internal static class PublicationPolicy
         // An explicit kill never waits for a person.
         if (draft.Status == ArticleStatus.Withdrawn)
             return new(draft);
-        draft = draft.AddDoubt(OrderRule.CheckTypes(draft));
+        draft = FutureDateRule.Apply(draft.AddDoubt(OrderRule.CheckTypes(draft)), now);
         var decision = new PolicyDecision(draft);
         if (!draft.IsVerbatim)
         {
@@ -48,10 +46,7 @@ internal static class PublicationPolicy
         draft = decision.Draft.EditorNotes.Aggregate(decision.Draft, (rest, note) =>
             rest.AddRemoval("the note to editors", note)
         );
-        return decision with
-        {
-            Draft = draft.AddDoubt(source.Policy == SourcePolicy.ReviewAll ? ReviewAllReason : null),
-        };
+        return decision with { Draft = draft.AddDoubt(PolicyHold.FindReason(draft, source)) };
     }
 
     private static PolicyDecision ReadWords(ArticleDraft draft, AgencyProfile? profile, DateTimeOffset now)

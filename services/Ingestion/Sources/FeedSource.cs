@@ -52,7 +52,7 @@ internal sealed record FeedSource : ExtensibleRecord
     /// <summary>Days after their last change for which its unused items are kept; null for ever.</summary>
     public int? RetentionDays { get; init; }
 
-    /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null for the default.</summary>
+    /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null if nobody has chosen one.</summary>
     public string? Policy { get; init; }
 
     /// <summary>Name of the <see cref="AgencyProfile"/> whose conventions its items follow; null for none.</summary>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Text;
@@ -15,37 +16,10 @@ internal static class DraftArticle
     /// <summary>The section of an article that names none.</summary>
     public const string DefaultSectionPath = "news";
 
-    /// <summary>The fields that a draft holds. State, times and notes belong to the stored article.</summary>
+    /// <summary>The names of the fields of <see cref="DraftContent"/>.</summary>
     public static readonly IReadOnlyList<string> Fields =
     [
-        "headline",
-        "standfirst",
-        "body",
-        "pictures",
-        "videos",
-        "audio",
-        "section",
-        "topics",
-        "bylines",
-        "keyPoints",
-        "language",
-        "slug",
-        "kind",
-        "dateline",
-        "urgency",
-        "story",
-        "source",
-        "metaTitle",
-        "metaDescription",
-        "sharePicture",
-        "canonicalUrl",
-        "noIndex",
-        "restrictedTo",
-        "sponsoredBy",
-        "template",
-        "unpublishAt",
-        "translationOf",
-        "relatedIds",
+        .. JsonSerializerOptions.Web.GetTypeInfo<DraftContent>().Properties.Select(property => property.Name),
     ];
 
     /// <summary>The fields that a duplicate and a translation do not take.</summary>

@@ -22,6 +22,8 @@ internal sealed class DraftStore(
     /// <summary>The most saves in one response. An editor that is further behind asks again.</summary>
     private const int MaxSaves = 200;
 
+    private (string Id, string Revision)? expected;
+
     public async Task<Result<Draft>> FindAsync(string id, CancellationToken cancellation) =>
         Check(await sections.FollowAsync(await drafts.FindAsync(id, cancellation), cancellation));
 
@@ -29,9 +31,17 @@ internal sealed class DraftStore(
     /// The problem of a request that names another version than the draft has; null if it names none.
     /// </summary>
     public Problem? CheckVersion(Draft draft, int? version) =>
-        version is null || version == draft.Version
-            ? null
-            : new(text["draft.error.outdated"], StatusCodes.Status412PreconditionFailed);
+        version is null || version == draft.Version ? null : DescribeOutdated();
+
+    /// <summary>
+    /// The problem of a request that names another revision than the draft has; else null. The request's first write of
+    /// the draft then compares it again.
+    /// </summary>
+    public Problem? Expect(Draft draft, string revision)
+    {
+        expected = (draft.Id, revision);
+        return CheckRevision(draft).Problem;
+    }
 
     /// <summary>Adds a draft unless its id exists. Returns the one that is stored.</summary>
     public async Task<Result<Draft>> AddAsync(Draft draft, CancellationToken cancellation) =>
@@ -47,9 +57,22 @@ internal sealed class DraftStore(
         if (actor.Sections is not null && await FindAsync(id, cancellation) is { Ok: false } refusal)
             return refusal;
         Result<Draft> result = default;
-        await drafts.UpsertAsync(id, known => (result = Check(known).Then(change)).Value ?? known, cancellation);
+        await drafts.UpsertAsync(
+            id,
+            known => (result = Check(known).Then(CheckRevision).Then(change)).Value ?? known,
+            cancellation
+        );
+        if (result.Ok && expected?.Id == id)
+            expected = null;
         return result;
     }
+
+    private Result<Draft> CheckRevision(Draft draft) =>
+        expected is var (id, revision) && id == draft.Id && revision != draft.GetRevision()
+            ? DescribeOutdated()
+            : draft;
+
+    public Problem DescribeOutdated() => new(text["draft.error.outdated"], StatusCodes.Status412PreconditionFailed);
 
     /// <summary>Stores the next version on top of the one that was read; 409 if another has come since.</summary>
     /// <param name="read">The draft as it was read.</param>

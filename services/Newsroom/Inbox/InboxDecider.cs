@@ -58,6 +58,8 @@ internal sealed class InboxDecider(
             : "scheduled";
         var page = isRejection && item.Version == 0 ? "/newsroom/inbox?view=rejected" : $"/newsroom/articles/{id}";
         await audit.RecordAsync(actor, $"{(isProposal ? "proposal" : "inbox")}.{act}", item.Headline, page);
+        if (isRejection && item.DroppedEmbargo is not null)
+            return new InboxOutcome(text["inbox.embargoKept", item.Headline], "info");
         if (isRejection)
             return new InboxOutcome(text[isProposal ? "inbox.ignored" : "inbox.rejected", item.Headline], "info");
         var outcome = await DescribeReleaseAsync(item, at, isPlan: isProposal || sent.Value.Plan is not null);
@@ -117,7 +119,10 @@ internal sealed class InboxDecider(
             ),
             { State: not ArticleStates.Published } => new(text["inbox.offSite", item.Headline], "warn"),
             { PartOf: not null } when item.Version == 0 => new(text["inbox.copy", item.Headline], "info", stored.Path),
-            _ when stored.Version == item.Version => new(text["inbox.unchanged", item.Headline], "warn"),
+            _ when stored.Version == item.Version && item.DroppedEmbargo is null => new(
+                text["inbox.unchanged", item.Headline],
+                "warn"
+            ),
             { Visible: not null } => new(text["inbox.visible", item.Headline], "good", stored.Path),
             _ => null,
         };

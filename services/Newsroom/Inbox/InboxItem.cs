@@ -32,6 +32,9 @@ public sealed record InboxItem
     /// <summary>Reasons, notes and kill candidates; null for a proposal.</summary>
     public QueuedReview? Review { get; init; }
 
+    /// <summary>The end of a running embargo that the source no longer names; null for other items.</summary>
+    public DateTimeOffset? DroppedEmbargo { get; init; }
+
     public string Headline => Article.Headline;
 
     public bool IsProposal => Review is null;

@@ -76,6 +76,7 @@ internal sealed class InboxReader(IngestionClient api, UiText text, TimeProvider
             Received = proposal.Received,
             Embargo = proposal.Article.Embargo > time.Now() ? proposal.Article.Embargo : null,
             Difference = taken.Difference,
+            DroppedEmbargo = proposal.DroppedEmbargo,
         });
     }
 }

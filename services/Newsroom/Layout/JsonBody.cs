@@ -50,8 +50,8 @@ internal static class JsonBody
         if (body is null)
             return new Problem(text["error.json", "$"]).ToResult();
         var sent = JsonSerializer.Deserialize<JsonElement>(bytes.Value, Strict);
-        if (UnknownFields.Note<T>(request.HttpContext, sent) is { } ignored)
-            return ignored.ToResult();
+        if (RequestFields.Check(typeof(T), sent) is { } unknown)
+            return unknown.ToResult();
         return await handle(body);
     }
 }

@@ -40,15 +40,7 @@ internal static class SiteHealth
         if (outside is not [])
             yield return new("overview.outside", null, "bad", [.. outside.Select(one => Describe(one, text))]);
         yield return JudgeDelivery(site, text);
-        List<string> failing = [.. site.FailingSources, .. site.PausedSources];
-        yield return new(
-            "nav.sources",
-            "/newsroom/sources",
-            site.Sources is null ? "unknown"
-                : failing is [] ? "good"
-                : "warn",
-            failing is [] ? [] : [text["overview.failing", string.Join(", ", failing)]]
-        );
+        yield return JudgeSources(site, text);
         if (site.UnreachableMirrors is not [])
             yield return new(
                 "nav.mirrors",
@@ -64,6 +56,18 @@ internal static class SiteHealth
         text.Language != BuiltInTexts.English && text.Find("overview.outside." + outside.Name) is { } own
             ? own
             : $"{outside.Problem} {outside.Remedy}";
+
+    private static Check JudgeSources(SiteStatus site, UiText text)
+    {
+        List<string> notes = [];
+        List<string> failing = [.. site.FailingSources, .. site.PausedSources];
+        if (failing is not [])
+            notes.Add(text["overview.failing", string.Join(", ", failing)]);
+        if (site.SourcesWithoutPolicy is not [])
+            notes.Add(text["overview.undecided", string.Join(", ", site.SourcesWithoutPolicy)]);
+        var verdict = notes is [] ? "good" : "warn";
+        return new("nav.sources", "/newsroom/sources", site.Sources is null ? "unknown" : verdict, notes);
+    }
 
     private static Check JudgeDelivery(SiteStatus site, UiText text)
     {

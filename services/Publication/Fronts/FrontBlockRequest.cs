@@ -1,11 +1,9 @@
-using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Publication.Fronts;
 
 /// <summary>A block below the top stories of a front, as a client sends it. Unknown fields are rejected.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record FrontBlockRequest
 {
     /// <summary>

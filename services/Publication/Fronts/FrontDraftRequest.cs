@@ -1,9 +1,6 @@
-using System.Text.Json.Serialization;
-
 namespace Broadsheet.Publication.Fronts;
 
 /// <summary>The draft of a front. A list that is left out stays as it is.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record FrontDraftRequest
 {
     /// <summary>

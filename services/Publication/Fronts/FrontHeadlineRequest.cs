@@ -1,9 +1,6 @@
-using System.Text.Json.Serialization;
-
 namespace Broadsheet.Publication.Fronts;
 
 /// <summary>Confirms or rewords a slot's own headline, in the draft and in the live and scheduled launches.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record FrontHeadlineRequest
 {
     /// <summary>Id of the slot's article.</summary>

@@ -1,11 +1,9 @@
-using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Fronts;
 
 namespace Broadsheet.Publication.Fronts;
 
 /// <summary>A slot of a draft. An unknown field is an error, because a misspelt one would unpin the article.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record FrontSlotRequest
 {
     /// <summary>Id of the article to pin; leave it out for an automatic slot.</summary>

@@ -64,6 +64,9 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
 
     public string? Rights { get; init; }
 
+    /// <summary>The instructions in the photo's metadata, which an editor confirms before it is published.</summary>
+    public string? Instructions { get; init; }
+
     public int? Width { get; init; }
 
     public int? Height { get; init; }
@@ -169,6 +172,7 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
             Alt = Alt,
             Keywords = Keywords,
             Rights = Rights,
+            Instructions = Instructions,
         };
 
     /// <summary>The entry with these words in the fields that have none.</summary>
@@ -181,6 +185,7 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
             Alt = Alt ?? (words.Alt is "" ? "" : PlainText.ToLine(words.Alt, MaxText)),
             Keywords = Keywords ?? PlainText.ToLine(words.Keywords, MaxText),
             Rights = Rights ?? PlainText.ToLine(words.Rights, MaxText),
+            Instructions = Instructions ?? PlainText.ToLine(words.Instructions, MaxText),
         };
 
     public MediaEntry WithoutWords() =>
@@ -192,6 +197,7 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
             Alt = null,
             Keywords = null,
             Rights = null,
+            Instructions = null,
         };
 
     /// <summary>The entry with the fields that follow from the others.</summary>

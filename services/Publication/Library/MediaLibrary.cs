@@ -257,6 +257,7 @@ internal sealed class MediaLibrary(
                 Alt = entry.Alt,
                 Keywords = entry.Keywords,
                 Rights = entry.Rights,
+                Instructions = entry.Instructions,
                 RightsEnd = rule?.RightsEnd,
                 Focus = rule?.Focus ?? entry.Focus,
                 IsOffline = status is { IsWithdrawn: true } || rule?.RightsEnd <= time.GetUtcNow(),

@@ -45,7 +45,7 @@ internal sealed record MediaPatch
             return parsed.Problem ?? named.Problem!;
         var patch = parsed.Value with { given = named.Value.Keys.ToHashSet() };
         if (patch.given.Except(Fields).FirstOrDefault() is { } unknown)
-            return new Problem($"{PlainText.Truncate(unknown, 40)}: only {string.Join(", ", Fields)} can be changed.");
+            return RequestFields.DescribeUnknown("", unknown, Fields);
         if (patch.Focus is { } focus && focus is not { X: >= 0 and <= 1, Y: >= 0 and <= 1 })
             return new Problem("focus: give x and y as fractions between 0 and 1, from the left and from the top.");
         (string Name, string? Text, int Limit)[] texts =

@@ -14,4 +14,7 @@ internal sealed record MediaWords
     public string? Keywords { get; init; }
 
     public string? Rights { get; init; }
+
+    /// <summary>The part of <see cref="Rights"/> that is the photo's own instructions.</summary>
+    public string? Instructions { get; init; }
 }

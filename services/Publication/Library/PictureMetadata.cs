@@ -34,13 +34,9 @@ internal static class PictureMetadata
         var creator = Find(DublinCore + "creator", 80, 0x013B);
         var credit = Find(Photoshop + "Credit", 110);
         // Agencies put embargoes and restrictions into the instructions. They come first, where no limit cuts them.
-        var instructions = Find(Photoshop + "Instructions", 40);
-        string?[] rights =
-        [
-            IsTrackingCode(instructions) ? null : instructions,
-            Find(DublinCore + "rights", 116, 0x8298),
-            Find(XmpRights + "UsageTerms"),
-        ];
+        var written = Find(Photoshop + "Instructions", 40);
+        var instructions = IsTrackingCode(written) ? null : written;
+        string?[] rights = [instructions, Find(DublinCore + "rights", 116, 0x8298), Find(XmpRights + "UsageTerms")];
         return new()
         {
             Caption = FindCaption(DublinCore + "description", 120, 0x010E) ?? FindCaption(Photoshop + "Headline", 105),
@@ -52,6 +48,7 @@ internal static class PictureMetadata
             Alt = Find(IptcCore + "AltTextAccessibility"),
             Keywords = Find(DublinCore + "subject", 25),
             Rights = Join(rights, " · "),
+            Instructions = instructions,
         };
 
         byte[] Get(string name) => image.Contains(name) ? (byte[])image.Get(name) : [];

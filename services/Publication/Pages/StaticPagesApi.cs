@@ -28,9 +28,7 @@ internal static class StaticPagesApi
                     + "key with a section limit gets only the pages below its sections."
             );
         pages
-            .MapPost("", (HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
-                SaveAsync(null, request, editor, time)
-            )
+            .MapPost("", (HttpRequest request, StaticPageEditor editor) => SaveAsync(null, request, editor))
             .WithSummary("Add a static page")
             .WithDescription(
                 "It is public at once, unless you set `isDraft`; a page cannot be scheduled or restricted. Without a "
@@ -70,9 +68,7 @@ internal static class StaticPagesApi
             )
             .SendsETag()
             .Produces<StaticPageReport>();
-        one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor, TimeProvider time) =>
-                SaveAsync(id, request, editor, time)
-            )
+        one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor) => SaveAsync(id, request, editor))
             .AllowDiskReserve()
             .WithSummary("Change, rename, hide, publish or unpublish a static page")
             .WithDescription(
@@ -105,21 +101,13 @@ internal static class StaticPagesApi
             .Produces(204);
     }
 
-    private static Task<IResult> SaveAsync(
-        string? id,
-        HttpRequest request,
-        StaticPageEditor editor,
-        TimeProvider time
-    ) => ChangeAsync<PageRequest>(request, id is null, async (sent, version, sections) =>
+    private static Task<IResult> SaveAsync(string? id, HttpRequest request, StaticPageEditor editor) =>
+        ChangeAsync<PageRequest>(request, id is null, async (sent, version, sections) =>
         {
             var cancellation = request.HttpContext.RequestAborted;
-            var unknown = UnknownFields.ListNoted(request.HttpContext);
-            var soon = time.GetUtcNow() + ArticleNormalizer.ClockTolerance;
-            if (sent.IsDraft != true && ReleaseTimeFields.FindLater(unknown, soon) is { } later)
-                return new Problem(
-                    $"{later}: a static page cannot be scheduled. Set isDraft to true, and publish it at that time."
-                ).At(later);
-            if (ImpliedRestriction.Find(unknown) is not { } implied)
+            if (ImpliedRestriction.FindProblem(sent.Visibility) is { } unknown)
+                return unknown;
+            if (ImpliedRestriction.Find(sent.Visibility, sent.IsAccessibleForFree) is not { } implied)
                 return await editor.SaveAsync(id, sent, version, sections, cancellation);
             var change =
                 $"{implied.Field}: a static page cannot be restricted, so it is unpublished. "

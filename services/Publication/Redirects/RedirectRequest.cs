@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Pictures;
@@ -7,6 +8,7 @@ using Broadsheet.Site.Urls;
 namespace Broadsheet.Publication.Redirects;
 
 /// <summary>A redirect as a client sends it.</summary>
+[SentBack(typeof(ListedRedirect))]
 internal sealed partial record RedirectRequest
 {
     private static readonly Uri Root = new("http://site.invalid/");

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Settings;
@@ -19,7 +18,6 @@ internal sealed class SettingsRules(
 {
     private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
     {
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         RespectNullableAnnotations = true,
     };
 
@@ -42,10 +40,9 @@ internal sealed class SettingsRules(
     public Result<SiteSettings> Apply(SiteSettings stored, JsonObject patch)
     {
         if (patch.Select(field => field.Key).Except(FixedSettings.Fields).FirstOrDefault() is { } unknown)
-            return new Problem(
-                $"{unknown[..Math.Min(unknown.Length, 40)]}: there is no such setting. "
-                    + $"Use {string.Join(", ", FixedSettings.Fields)}."
-            );
+            return RequestFields.DescribeUnknown("", unknown, FixedSettings.Fields, "setting");
+        if (RequestFields.Check(typeof(SiteSettings), JsonSerializer.SerializeToElement(patch)) is { } nested)
+            return nested;
         JsonObject sent;
         try
         {
@@ -54,7 +51,7 @@ internal sealed class SettingsRules(
         catch (JsonException exception)
         {
             return new Problem(
-                $"{exception.Path?.TrimStart('$', '.')}: the field or its value is not known. "
+                $"{exception.Path?.TrimStart('$', '.')}: the value cannot be read. "
                     + "GET /api/site/settings shows the form of each setting."
             );
         }

@@ -28,7 +28,7 @@ public sealed record ApiKeyRecord
     /// <summary>The sections that it reaches, see <see cref="Site.SectionLimit"/>; null for all.</summary>
     public string? Sections { get; init; }
 
-    /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null for the default.</summary>
+    /// <summary>Its review policy, see <see cref="SourcePolicy"/>; null if nobody has chosen one.</summary>
     public string? Policy { get; init; }
 
     /// <summary>Name of the <see cref="AgencyProfile"/> whose conventions its items follow; null for none.</summary>

@@ -1,12 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Modules;
-using Broadsheet.Text;
 
 namespace Broadsheet.Api;
 
@@ -15,7 +13,6 @@ public static class ModuleSettingsApi
 {
     private static readonly JsonSerializerOptions Strict = new(JsonDefaults.Options)
     {
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         RespectNullableAnnotations = true,
         PropertyNameCaseInsensitive = false,
         AllowDuplicateProperties = false,
@@ -98,9 +95,9 @@ public static class ModuleSettingsApi
         foreach (var (name, value) in patch)
         {
             if (!known.TryGetValue(name, out var property))
-                return new Problem(
-                    $"{PlainText.Truncate(name, 40)}: there is no such setting. Use {string.Join(", ", known.Keys)}."
-                );
+                return RequestFields.DescribeUnknown("", name, known.Keys, "setting");
+            if (RequestFields.Check(property.PropertyType, value, path: name) is { } nested)
+                return nested;
 
             values.Remove(name);
             if (value.ValueKind == JsonValueKind.Null)
@@ -109,9 +106,12 @@ public static class ModuleSettingsApi
             {
                 values[name] = JsonSerializer.SerializeToNode(value.Deserialize(property.PropertyType, Strict), Strict);
             }
-            catch (JsonException)
+            catch (JsonException exception)
             {
-                return new Problem($"{name}: the value cannot be read. /api/openapi.json shows its form.");
+                return new Problem(
+                    $"{name}{exception.Path?.TrimStart('$')}: the value cannot be read. "
+                        + "/api/openapi.json shows its form."
+                );
             }
         }
 

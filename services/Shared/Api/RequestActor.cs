@@ -38,8 +38,11 @@ public static class RequestActor
         request.HttpContext.Features.Get<ApiKeyRecord>()?.Sections;
 
     /// <summary>The policy by which the key's articles are judged.</summary>
-    public static SourcePolicy GetPolicy(HttpRequest request) =>
-        request.HttpContext.Features.Get<ApiKeyRecord>() is { } key ? new(key.Policy, key.Profile) : new();
+    public static SourcePolicy GetPolicy(HttpRequest request)
+    {
+        var key = request.HttpContext.Features.Get<ApiKeyRecord>();
+        return new(key?.Policy, key?.Profile) { Sender = SenderKind.Key };
+    }
 
     /// <summary>Whether the client may be told what is not public.</summary>
     public static bool MayRead(HttpRequest request) =>

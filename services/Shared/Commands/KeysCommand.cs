@@ -47,7 +47,9 @@ internal static class KeysCommand
         };
         var policy = new Option<string>("--policy")
         {
-            Description = "Review policy for its articles: review-doubtful (default), review-all or explicit-only",
+            Description =
+                "Review policy: explicit-only, review-doubtful or review-all. Without one, only articles in JSON "
+                + "and saved pages are published at once",
         };
         var profile = new Option<string>("--profile")
         {

@@ -2,7 +2,7 @@ namespace Broadsheet.Web;
 
 /// <summary>
 /// Declares a query parameter or a header of an endpoint, and describes it for <c>openapi.json</c>. A query parameter
-/// that is neither declared nor bound by the handler counts as ignored.
+/// that is neither declared nor bound by the handler rejects a write, and counts as ignored in a read.
 /// </summary>
 public sealed record ApiParameter(
     string Name,
@@ -12,7 +12,7 @@ public sealed record ApiParameter(
     bool IsHeader = false
 )
 {
-    /// <summary>Declares that the handler compares versions. Elsewhere the header counts as ignored.</summary>
+    /// <summary>Declares that the handler compares versions. Elsewhere the header rejects a write.</summary>
     public static ApiParameter IfMatch { get; } =
         new("If-Match", "The ETag that was read. The response is 412 if there is a newer one.", IsHeader: true);
 

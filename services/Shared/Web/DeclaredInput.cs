@@ -5,15 +5,23 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Net.Http.Headers;
 
 namespace Broadsheet.Web;
 
-/// <summary>Finds the parts of a request that its endpoint does not declare, and so would ignore.</summary>
+/// <summary>
+/// Finds the parts of a request that its endpoint does not declare. They reject a write, and a read names them.
+/// </summary>
 internal sealed class DeclaredInput
 {
     private const int MaxStrayBytes = 64 * 1024;
 
-    private static readonly string[] Conditions = [ApiParameter.IfMatch.Name, ApiParameter.IfNoneMatch.Name];
+    private static readonly string[] Conditions =
+    [
+        HeaderNames.IfMatch,
+        HeaderNames.IfNoneMatch,
+        HeaderNames.IfUnmodifiedSince,
+    ];
 
     private readonly HashSet<string> parameters = new(StringComparer.OrdinalIgnoreCase);
     private readonly SingleLookup? lookup;
@@ -41,7 +49,7 @@ internal sealed class DeclaredInput
         takesBody = metadata.OfType<IAcceptsMetadata>().Any();
     }
 
-    /// <summary>Names what is ignored in the response. Returns a problem if the request must not go on.</summary>
+    /// <summary>Names what a read ignores in its response. Returns a problem if the request must not go on.</summary>
     public async ValueTask<Problem?> CheckAsync(HttpContext context)
     {
         var request = context.Request;
@@ -51,46 +59,36 @@ internal sealed class DeclaredInput
         var unknown = request
             .Query.Where(one => !parameters.Contains(one.Key))
             .ToDictionary(one => one.Key, one => one.Value.ToString());
-        if (!takesBody && context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
-            foreach (var (name, value) in await ReadStrayFieldsAsync(request))
-                unknown.TryAdd(name, value);
+        var hasBody = context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true;
+        var stray = hasBody && !takesBody ? await ReadStrayFieldsAsync(request) : [];
+        if (unknown.Concat(stray).FirstOrDefault(one => SelectsOne(one.Key, one.Value)).Key is { } filter)
+            return DescribeFilter(UnknownFields.Shorten(filter));
+        // Browsers and caches add conditions to a read by themselves. A search is a read, also by POST.
+        if (isList || HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+            return UnknownFields.NoteInHeader(context, [.. unknown.Keys.Union(stray.Keys)]);
 
-        var harmful = unknown
-            .Select(one => FindHarm(request, one.Key, one.Value))
-            .FirstOrDefault(found => found is not null);
-        if (harmful is not null)
-            return harmful;
-
-        List<string> ignored = [.. unknown.Keys];
-        // Browsers and caches add conditions to a GET by themselves.
-        if (!HttpMethods.IsGet(request.Method))
-            ignored.AddRange(Conditions.Where(name => request.Headers.ContainsKey(name) && !headers.Contains(name)));
-        return UnknownFields.NoteInHeader(context, ignored);
+        if (unknown.Keys.FirstOrDefault() is { } parameter)
+            return RequestFields.DescribeUnknown("", parameter, parameters, "query parameter");
+        if (stray.Keys.FirstOrDefault() is { } field)
+            return RequestFields.DescribeUnknown("", field, []);
+        var unevaluated = Array.Find(Conditions, name => IsUnevaluated(request, name));
+        return unevaluated is null ? null : EntityVersion.DescribeUnevaluated(unevaluated);
     }
 
-    private Problem? FindHarm(HttpRequest request, string name, string value)
-    {
-        var field = UnknownFields.Shorten(name);
-        if (SelectsOne(name, value))
-            return new Problem(
-                $"{field}: this endpoint has no such filter, and would take all entries. "
-                    + (lookup?.Advice ?? "/api/openapi.json lists its filters.")
-            )
-            {
-                Code = "unknownFilter",
-                Field = field,
-            };
-        if (takesBody && !isList && HoldsBack(name, value))
-            return new Problem(
-                $"{field}: this endpoint has no such parameter, so nothing would be held back. Nothing was changed. "
-                    + "/api/openapi.json lists the fields of its body."
-            )
-            {
-                Code = "unknownHold",
-                Field = field,
-            };
-        return null;
-    }
+    // An empty value is a script's unset variable. Handlers compare If-None-Match only with *.
+    private bool IsUnevaluated(HttpRequest request, string name) =>
+        request.Headers.TryGetValue(name, out var value)
+        && (!headers.Contains(name) || value == "" || (name == HeaderNames.IfNoneMatch && value != "*"));
+
+    private Problem DescribeFilter(string field) =>
+        new(
+            $"{field}: this endpoint has no such filter, and would take all entries. "
+                + (lookup?.Advice ?? "/api/openapi.json lists its filters.")
+        )
+        {
+            Code = "unknownFilter",
+            Field = field,
+        };
 
     private bool SelectsOne(string name, string value)
     {
@@ -98,20 +96,6 @@ internal sealed class DeclaredInput
         if (lookup is null)
             return isList && value != "" && SingleLookup.IsByEmail(name, value);
         return SingleLookup.IsByEmail(name, value) || (SingleLookup.IsSelector(name) && (value != "" || !isList));
-    }
-
-    // Other endpoints take time and dryRun as parameters, so the slip is easy.
-    private static bool HoldsBack(string name, string value)
-    {
-        var isUnset = value.ToLowerInvariant() is "" or "0" or "false" or "now";
-        return name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant() switch
-        {
-            // A number there only defeats a cache.
-            "time" or "at" => !isUnset && !value.All(char.IsAsciiDigit),
-            "publishat" or "embargountil" or "firstpublished" => !isUnset,
-            "dryrun" => value == "" || !isUnset,
-            _ => HidingField.Matches(new(name, JsonSerializer.SerializeToElement(value))),
-        };
     }
 
     // Many clients send {} or null where there is nothing to send. The body is left unread for the handler.

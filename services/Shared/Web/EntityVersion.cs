@@ -28,6 +28,22 @@ public static class EntityVersion
     /// <summary>The problem of a header that cannot be read.</summary>
     public static Problem Unreadable { get; } = new("If-Match: send the ETag as it was read, for example \"5\".");
 
+    /// <summary>The problem of a precondition that the endpoint would not evaluate (RFC 9110, section 13.1).</summary>
+    public static Problem DescribeUnevaluated(string header) =>
+        new($"{header}: this request cannot check this condition, so nothing was changed. Leave the header out.")
+        {
+            Code = RequestFields.ProblemCode,
+            Field = header,
+        };
+
+    /// <summary>
+    /// The problem of <c>If-Match: *</c> on an article that does not exist; null without that header.
+    /// </summary>
+    public static Problem? CheckPresent(HttpRequest request) =>
+        request.Headers.IfMatch == "*"
+            ? new Problem("The article does not exist. Leave If-Match out to create it.", 412)
+            : null;
+
     /// <summary>The problem of <c>If-None-Match: *</c> on an article that exists; null without that header.</summary>
     public static Problem? CheckAbsent(HttpRequest request) =>
         request.Headers.IfNoneMatch == "*"

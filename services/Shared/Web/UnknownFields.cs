@@ -1,15 +1,15 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization.Metadata;
 using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Http;
 
 namespace Broadsheet.Web;
 
 /// <summary>
-/// Names the input that an endpoint ignores in the header <c>Ignored-Fields</c>, and fields of a JSON body also in the
-/// field <c>ignored</c> of the response. With <c>Prefer: handling=strict</c> (RFC 7240, section 4.4), each method that
-/// notes a name returns a problem instead, and the caller must change nothing.
+/// Names the input that an endpoint ignores: a read's unknown parameters, and the read-only fields of a response that
+/// is sent back. They are in the header <c>Ignored-Fields</c>, and fields also in <c>ignored</c> of the response. With
+/// <c>Prefer: handling=strict</c> (RFC 7240, section 4.4), each method that notes a name returns a problem instead, and
+/// the caller must change nothing. <see cref="RequestFields"/> rejects the unknown fields of a write.
 /// </summary>
 public static class UnknownFields
 {
@@ -26,22 +26,6 @@ public static class UnknownFields
             .SelectMany(line => (line ?? "").Split(','))
             .Select(preference => string.Concat(preference.Split(';')[0].Where(letter => letter is not (' ' or '"'))))
             .Contains(StrictPreference, StringComparer.OrdinalIgnoreCase);
-
-    /// <summary>Notes the fields of a JSON body that a type lacks, at any depth.</summary>
-    public static Problem? Note<T>(HttpContext context, JsonElement body)
-    {
-        var type = JsonSerializerOptions.Web.GetTypeInfo<T>();
-        if (type.Kind != JsonTypeInfoKind.Object)
-            return NoteSkipped(context, NestedFields.ListUnknown<T>(body));
-        // Its handler sees the unknown fields, and decides.
-        if (type.Properties.Any(property => property.IsExtensionData))
-            return null;
-
-        var known = type.Properties.Select(property => property.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var unknown = body.EnumerateObject().Where(field => !known.Contains(field.Name));
-        GetNoted(context).Fields.AddRange(unknown.Select(field => KeyValuePair.Create(field.Name, field.Value)));
-        return NoteSkipped(context, NestedFields.ListUnknown<T>(body));
-    }
 
     /// <summary>Notes fields of the body that an endpoint skips.</summary>
     public static Problem? NoteSkipped(HttpContext context, IReadOnlyList<string> names)
@@ -73,14 +57,10 @@ public static class UnknownFields
                 + "/api/openapi.json lists the input that the endpoint takes."
         )
         {
-            Code = "ignoredInput",
+            Code = RequestFields.ProblemCode,
             Field = Shorten(names[0]),
         };
     }
-
-    /// <summary>The top-level fields that were noted.</summary>
-    public static IReadOnlyList<KeyValuePair<string, JsonElement>> ListNoted(HttpContext context) =>
-        context.Features.Get<NotedInput>()?.Fields ?? [];
 
     /// <summary>The result of an endpoint, with the fields that were noted.</summary>
     public static object? Report(HttpContext context, object? result) =>
@@ -93,16 +73,12 @@ public static class UnknownFields
 
     private static NotedInput GetNoted(HttpContext context)
     {
-        var noted = context.Features.Get<NotedInput>() ?? new([], [], []);
+        var noted = context.Features.Get<NotedInput>() ?? new([], []);
         context.Features.Set(noted);
         return noted;
     }
 
-    private sealed record NotedInput(
-        List<string> InHeader,
-        List<string> InBody,
-        List<KeyValuePair<string, JsonElement>> Fields
-    );
+    private sealed record NotedInput(List<string> InHeader, List<string> InBody);
 
     private sealed class NamingResult(IResult inner, List<string> names) : IResult
     {

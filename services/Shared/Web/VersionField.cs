@@ -10,6 +10,6 @@ public sealed record VersionField(string? Path)
     internal void SetETag(HttpResponse response, JsonNode body)
     {
         if (Path is not null && JsonFields.Find(body, Path) is { } version)
-            response.Headers.ETag = EntityVersion.ToTag((int)version);
+            response.Headers.ETag = $"\"{version}\"";
     }
 }

@@ -123,7 +123,7 @@ internal static class SocialApi
 
     private static async Task<IResult> SaveAsync(string? id, HttpRequest request, AccountDesk desk)
     {
-        var order = await RequestBody.ReadJsonAsync<SocialAccountOrder>(request, isContent: false);
+        var order = await RequestBody.ReadJsonAsync<SocialAccountOrder>(request);
         var testsWriting = bool.TryParse(request.Query[TestWriting.Name], out var isSet) && isSet;
         return Respond(
             order.Ok
@@ -183,7 +183,7 @@ internal static class SocialApi
         var target = await desk.FindAsync(id, RequestActor.GetSections(request), request.HttpContext.RequestAborted);
         if (!target.Ok)
             return target.Problem.ToHttpResult();
-        var body = await RequestBody.ReadJsonAsync<T>(request, isContent: false);
+        var body = await RequestBody.ReadJsonAsync<T>(request);
         return body.Ok ? await handle(target.Value, body.Value) : body.Problem.ToHttpResult();
     }
 

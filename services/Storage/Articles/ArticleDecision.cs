@@ -47,6 +47,7 @@ internal static class ArticleDecision
         if (command is Receive receive)
         {
             var received = RestrictionRules.KeepTiers(receive.Copy, current?.Article, command.Original);
+            received = OmittedEmbargo.Keep(received, current, command.Waiting);
             command = receive with { Copy = WaitingWriteRules.Postpone(received, current, command.Waiting, now) };
         }
         if (current is null)
@@ -127,10 +128,19 @@ internal static class ArticleDecision
                 ? EditedReleases.Apply(stored, copy, edit, now)
                 : ReceivedCopies.Apply(stored, copy with { Article = edit.Original }, site, now),
             Receive(var copy) => ReceivedCopies.Apply(stored, copy, site, now),
-            Edit(var change, _) => ArticleEdits.Apply(stored, change, now),
+            Edit(var change, _) => OmittedEmbargo.FindObjection(stored, change)
+                ?? ArticleEdits.Apply(stored, change, now),
             Order(var order) => ArticleOrders.Apply(stored, order, now),
             MovePlan(var id, var time) => ArticleSchedule.MovePlan(stored, id, time, now),
             CancelPlan(var id) => ArticleSchedule.CancelPlan(stored, id),
+            TakeProposal(_, _, { } time) when time <= now => CopyProposals.TimePassed,
+            TakeProposal(ListedProposal.DroppedEmbargoId, var by, var time) => OmittedEmbargo.Release(
+                stored,
+                by,
+                time,
+                now
+            ),
+            IgnoreProposal(ListedProposal.DroppedEmbargoId) => OmittedEmbargo.Decline(stored),
             TakeProposal(var id, var by, var time) => CopyProposals.Accept(stored, id, by, now, time),
             IgnoreProposal(var id) => CopyProposals.Ignore(stored, id),
             RemovePicture(var id, var by) => ArticleOrders.RemovePicture(stored, id, by),

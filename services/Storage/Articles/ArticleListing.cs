@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Site;
 using Broadsheet.Site.Terms;
+using Broadsheet.Storage.Copies;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Storage.Articles;
@@ -111,7 +112,7 @@ internal static class ArticleListing
             (_, "pin") => [ArticleSubset.Pinned],
             ("embargoed", _) => [ArticleSubset.Embargoed],
             ("scheduled", _) or (_, "plans") => [ArticleSubset.Embargoed, ArticleSubset.WithPlans],
-            (_, "proposals") => [ArticleSubset.WithProposals],
+            (_, "proposals") => [ArticleSubset.WithProposals, ArticleSubset.Embargoed, ArticleSubset.WithPlans],
             _ when filter.Kind == ArticleKind.Live => [ArticleSubset.Live],
             ("killed", _) => [ArticleSubset.Killed, ArticleSubset.Unmigrated],
             ("withdrawn", _) => [ArticleSubset.WithdrawnUnkilled],
@@ -183,7 +184,7 @@ internal static class ArticleListing
         }
         && filter.Has switch
         {
-            "proposals" => stored.Others.Any(other => other.IsProposal),
+            "proposals" => CopyProposals.Count(stored) > 0,
             "plans" => stored.Plans.Count > 0,
             "pin" => stored.Article.Pin is not null,
             _ => true,
@@ -226,7 +227,7 @@ internal static class ArticleListing
             stored.Article.Section,
             stored.Article.Source.Name,
             stored.Article.Path,
-            stored.Others.Count(other => other.IsProposal),
+            CopyProposals.Count(stored),
             stored.Plans.Count,
             stored.Plans.Count(plan => plan.Problem is not null)
         )
@@ -234,6 +235,7 @@ internal static class ArticleListing
             NextPlan = FindNextPlan(stored),
             ScheduledChanges = stored.Plans is [] ? null : [.. stored.Plans.Select(plan => plan.ToListed())],
             SourceEmbargo = WireStories.FindEmbargo(stored, site, now),
+            HasDroppedEmbargo = OmittedEmbargo.FindProposal(stored) is null ? null : true,
             IsUnreleased = stored.WasPublic ? null : true,
         }.AddDetails(stored.Article);
 }

@@ -170,7 +170,8 @@ internal static class ArticleSchedule
             _ => false,
         };
 
-    private static StoredArticle ApplyPlan(StoredArticle current, PlannedChange plan, DateTimeOffset now)
+    /// <summary>Makes a planned change now, or stops it if it must not be made.</summary>
+    public static StoredArticle ApplyPlan(StoredArticle current, PlannedChange plan, DateTimeOffset now)
     {
         var problem = current.Article.Kill is not null
             ? "The article was killed."

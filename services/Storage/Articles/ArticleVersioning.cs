@@ -63,6 +63,7 @@ internal static class ArticleVersioning
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
         next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), releaseTime);
         next = TranslationHold.Record(current, next, command, now);
+        next = OmittedEmbargo.Record(current, next, command, site, now);
         next = WireStories.Record(next, command, now);
         if (current is null && command is ArticleCommand.Receive { Copy.Origin.IsFileImport: true })
             next = next with { IsFileImport = true };

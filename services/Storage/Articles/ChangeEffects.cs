@@ -66,7 +66,8 @@ internal static class ChangeEffects
             !before.Plans.Any(old => ReferenceEquals(old.To, plan.To) || (mergesPlans && old.Id == plan.Id))
         );
         List<string> cleared = isWhole ? [.. FindCleared(before.Article, sent)] : [];
-        if (isWhole && !(sent.Embargo > now) && (before.Article.Embargo > now || PublishesPlannedText(before, after)))
+        var isLifted = before.Article.Embargo > now && !(after.Article.Embargo > now);
+        if (isWhole && !(sent.Embargo > now) && (isLifted || PublishesPlannedText(before, after)))
             cleared.Add(ArticleMerge.Embargo);
         return new()
         {
@@ -154,7 +155,11 @@ internal static class ChangeEffects
         DateTimeOffset now
     )
     {
-        if (plan is not null && plan.Time == sent.Embargo && before.IsPublic)
+        var isPlannedText = plan is not null && (plan.Time == sent.Embargo || plan.Id == before.ShownId);
+        var keptEnd = isPlannedText ? plan!.Time : after.Article.Embargo;
+        if (sent is { Embargo: null, Status: ArticleStatus.Published } && keptEnd > now)
+            yield return $"The embargo until {keptEnd:u} stays. To lift it, send \"embargo\": null.";
+        if (plan is not null && isPlannedText && before.IsPublic)
             yield return $"The article is public, so readers keep its present text until {plan.Time:u}.";
         if (before.Plans.FirstOrDefault(old => old.Id == plan?.Id && old.Problem is null) is { } replaced)
             yield return $"This text replaces the one that was planned for {replaced.Time:u}.";

@@ -48,11 +48,23 @@ internal static class ChangePreview
     {
         if (await editor.FindAsync(id, context.RequestAborted) is not { } stored)
             return ArticleHistory.NotFound(id);
+        if (proposal == ListedProposal.DroppedEmbargoId)
+            return PreviewRelease(stored, context);
         var found = CopyProposals.Find(stored, proposal);
         if (!found.Ok)
             return DeskRoutes.ToResult(found.Problem);
         var proposed = ReceivedCopies.ReplaceContent(stored, found.Value.Article);
         return Preview(stored, stored.Article, proposed, CopyProposals.FindFields(found.Value), context);
+    }
+
+    private static IResult PreviewRelease(StoredArticle stored, HttpContext context)
+    {
+        var now = context.RequestServices.GetRequiredService<TimeProvider>().Now();
+        var before = stored.Unmask();
+        var released = OmittedEmbargo.Release(before, null, null, now);
+        if (released.Value is not { Article: var after })
+            return DeskRoutes.ToResult(released.Problem!);
+        return Preview(stored, before.Article, after, ArticleMerge.FindChanges(before.Article, after), context);
     }
 
     private static IResult Preview(

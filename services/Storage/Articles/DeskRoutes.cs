@@ -70,7 +70,7 @@ internal static class DeskRoutes
             TextVersion = stored.TextVersion,
             IsKeptByDesk = stored.IsKeptByDesk,
             IsWithdrawnBySource = stored.StatusBeforeOrder is not null,
-            Proposals = stored.Others.Count(other => other.IsProposal),
+            Proposals = CopyProposals.Count(stored),
             Plans = stored.Plans.Count,
             StoppedPlans = stored.Plans.Count(plan => plan.Problem is not null),
         };
@@ -260,21 +260,7 @@ internal static class DeskRoutes
         CancellationToken cancellation
     ) =>
         await editor.FindAsync(id, cancellation) is { } stored
-            ? TypedResults.Ok(
-                stored
-                    .Others.Where(other => other.IsProposal)
-                    .Select(other => new ListedProposal(
-                        other.ProposalId,
-                        other.Article.Source.Name,
-                        other.Newest.ReceivedAt,
-                        other.Article.Status,
-                        other.Article.Headline,
-                        other.Article.Standfirst,
-                        other.Article.Body,
-                        CopyProposals.FindFields(other),
-                        other.Article
-                    ))
-            )
+            ? TypedResults.Ok(CopyProposals.List(stored))
             : ArticleHistory.NotFound(id);
 
     private static async Task<IResult> ExecuteAsync(

@@ -165,7 +165,7 @@ internal static class ReceivedCopies
                 };
         updated = updated with { Newest = copy, Names = CopyRules.MergeNames(current.Names, article.Names) };
         if (isWithdrawal)
-            return Withdraw(updated, copy, isDesk);
+            return Withdraw(updated, copy, isDesk, received.Origin?.IsEmbargoKept == true ? article.Embargo : null);
 
         var expires = isDesk ? current.Article.Expires : article.Expires;
         var content = ReplaceContent(current, article) with { Expires = expires };
@@ -199,7 +199,7 @@ internal static class ReceivedCopies
         );
     }
 
-    private static StoredArticle Withdraw(StoredArticle current, CopyStamp copy, bool isDesk)
+    private static StoredArticle Withdraw(StoredArticle current, CopyStamp copy, bool isDesk, DateTimeOffset? kept)
     {
         current = ArticleSchedule.StopPlans(current, plan =>
             plan.Id == current.ShownId ? "The article was withdrawn." : null
@@ -207,7 +207,12 @@ internal static class ReceivedCopies
         // Another source still has a copy: the article stays and shows that one.
         if (!current.IsKeptByDesk && CopyRules.FindReplacement(current) is { } replacement)
             return CopyRules.ReplaceShownCopy(current, replacement, ArticleStatus.Withdrawn, copy);
-        var withdrawn = ShowContent(current, current.Article with { Status = ArticleStatus.Withdrawn }, copy);
+        var content = current.Article with
+        {
+            Status = ArticleStatus.Withdrawn,
+            Embargo = kept ?? current.Article.Embargo,
+        };
+        var withdrawn = ShowContent(current, content, copy);
         return withdrawn with
         {
             StatusBeforeOrder =

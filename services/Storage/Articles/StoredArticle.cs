@@ -85,6 +85,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>The embargo of its source's latest copy, whatever time the desk has chosen.</summary>
     public DateTimeOffset? SourceEmbargo { get; init; }
 
+    /// <summary>The running embargo, if the source's newest version leaves it out; otherwise null.</summary>
+    public DroppedEmbargo? DroppedEmbargo { get; init; }
+
     /// <summary>The first version that readers got; 0 if none. Null if an earlier release stored the article.</summary>
     public int? FirstPublicVersion { get; init; }
 

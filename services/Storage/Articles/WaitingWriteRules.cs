@@ -111,7 +111,8 @@ internal static class WaitingWriteRules
             .LastOrDefault(copy => own?.Article.RestrictedTo is null || IsNewer(copy, own))
             ?.Article.RestrictedTo;
 
-    private static bool IsNewer(ArticleReceived copy, ArticleReceived other) =>
+    /// <summary>Whether a copy follows another one of its sender.</summary>
+    public static bool IsNewer(ArticleReceived copy, ArticleReceived other) =>
         CopyStamp.FromCopy(copy, isFirst: false).CompareTo(CopyStamp.FromCopy(other, isFirst: false)) > 0;
 
     private static bool IsApplied(ArticleReceived copy, StoredArticle? stored)

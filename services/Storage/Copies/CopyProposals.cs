@@ -11,6 +11,34 @@ internal static class CopyProposals
 {
     private const int MaxWholeCopies = 20;
 
+    public static Problem TimePassed { get; } =
+        new Problem("time: this time has passed. Give a later one, or leave it out to take the proposal now.")
+            .WithCode("timePassed")
+            .At("time");
+
+    /// <summary>The proposals that wait for the desk. A dropped embargo comes first, because it is urgent.</summary>
+    public static IEnumerable<ListedProposal> List(StoredArticle stored)
+    {
+        if (OmittedEmbargo.FindProposal(stored) is { } release)
+            yield return release;
+        foreach (var other in stored.Others.Where(other => other.IsProposal))
+            yield return new(
+                other.ProposalId,
+                other.Article.Source.Name,
+                other.Newest.ReceivedAt,
+                other.Article.Status,
+                other.Article.Headline,
+                other.Article.Standfirst,
+                other.Article.Body,
+                FindFields(other),
+                other.Article
+            );
+    }
+
+    /// <summary>The number of proposals, without the work of comparing their texts.</summary>
+    public static int Count(StoredArticle stored) =>
+        stored.Others.Count(other => other.IsProposal) + (OmittedEmbargo.FindProposal(stored) is null ? 0 : 1);
+
     /// <summary>The article with the copy beside it, or null if the copy is not newer than the known one.</summary>
     public static StoredArticle? KeepBeside(StoredArticle current, ArticleReceived received)
     {
@@ -100,12 +128,6 @@ internal static class CopyProposals
         DateTimeOffset? time = null
     )
     {
-        if (time <= now)
-            return new Problem(
-                "time: this time has passed. Give a later one, or leave it out to take the proposal now."
-            )
-                .WithCode("timePassed")
-                .At("time");
         var found = Find(current, id);
         if (found.Value is not { } proposal)
             return found.Problem!;

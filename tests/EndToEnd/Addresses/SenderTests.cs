@@ -92,8 +92,16 @@ public sealed class SenderTests
         await site.InitializeAsync();
         await MemberSite.AddOffersAsync(site);
         await SendAsync(site, "POST /api/webhooks", new { address = world.Url + "/partner" });
-        await SendAsync(site, "POST /api/sources", new { address = world.Url + "/feed" });
-        await SendAsync(site, "POST /api/sources", new { address = world.Url + "/wireq/key/entries.json" });
+        await SendAsync(
+            site,
+            "POST /api/sources",
+            new { policy = TestSite.AgencyPolicy, address = world.Url + "/feed" }
+        );
+        await SendAsync(
+            site,
+            "POST /api/sources",
+            new { policy = TestSite.AgencyPolicy, address = world.Url + "/wireq/key/entries.json" }
+        );
     }
 
     // The relay takes three of eight mails, and then asks for a pause.

@@ -30,6 +30,23 @@ public sealed class DraftVersionTests(OneProcessSite site) : IClassFixture<OnePr
     }
 
     [Fact]
+    public async Task Of_several_changes_of_a_plan_with_one_tag_exactly_one_succeeds()
+    {
+        var draft = await CreateAsync();
+        var planned = await SendAsync(site, "PATCH " + draft, new { brief = "Ask the harbour master." });
+        var tag = $"If-Match: \"{planned["revision"]}\"";
+
+        var replies = await Task.WhenAll(
+            Enumerable
+                .Range(0, 6)
+                .Select(number => SendAsync(site, "PATCH " + draft, new { brief = $"Brief {number}" }, tag))
+        );
+
+        Assert.Contains($"ETag: \"{planned["revision"]}\"", planned.Headers);
+        Assert.Equal([200, 412, 412, 412, 412, 412], replies.Select(reply => reply.Status).Order());
+    }
+
+    [Fact]
     public async Task Of_several_writers_with_one_tag_exactly_one_succeeds()
     {
         var draft = await CreateAsync();

@@ -9,6 +9,13 @@ public sealed class EveryWriteTests(FaultySite site) : IClassFixture<FaultySite>
 {
     private const string Strict = "Prefer: handling=strict";
 
+    private static readonly string[] Conditions =
+    [
+        "If-Match: \"987654\"",
+        "If-None-Match: \"1\"",
+        "If-Unmodified-Since: Sat, 01 Jan 2000 00:00:00 GMT",
+    ];
+
     public static TheoryData<string> Writes =>
         [
             .. WriteScript
@@ -17,9 +24,7 @@ public sealed class EveryWriteTests(FaultySite site) : IClassFixture<FaultySite>
         ];
 
     [Theory, MemberData(nameof(Writes))]
-    public async Task A_strict_write_with_an_unknown_field_changes_nothing_and_a_repeated_one_is_answered_once(
-        string write
-    )
+    public async Task A_spoilt_write_gets_400_and_changes_nothing_and_a_repeated_one_is_answered_once(string write)
     {
         var script = WriteScript.Writes.Single(one => one.Head == write);
         var run = new WriteRun(site, await site.GetOwnerAsync(), script);
@@ -27,14 +32,24 @@ public sealed class EveryWriteTests(FaultySite site) : IClassFixture<FaultySite>
         var isPost = write.StartsWith("POST ", StringComparison.Ordinal);
         string[] headers = isPost ? [Strict, "Idempotency-Key: " + Guid.NewGuid()] : [Strict];
 
+        var before = await run.FindMissingEffectAsync();
         // Files and agencies' documents have formats of their own.
-        if (!write.Contains(" @") && !write.Contains("/api/documents"))
+        var hasOwnJson = !write.Contains(" @") && !write.Contains("/api/documents");
+        foreach (var (fault, name) in new RequestSpoiler(write).Spoil(run.Request, hasOwnJson))
         {
-            var before = await run.FindMissingEffectAsync();
-            var rejected = await run.SendChangedAsync(AddField, headers);
-            Assert.True(rejected.Status == 400 && rejected.Text.Contains("zzColour"), rejected.Text);
-            Assert.Equal(before is null, await run.FindMissingEffectAsync() is null);
+            var rejected = await run.SendChangedAsync(_ => fault);
+            Assert.True(rejected.Status == 400 && rejected.Text.Contains(name), $"{fault}\n{rejected.Text}");
         }
+        foreach (
+            var condition in Conditions.Where(one =>
+                !script.List("header").Any(own => own.Split(':')[0] == one.Split(':')[0])
+            )
+        )
+        {
+            var rejected = await run.SendChangedAsync(request => request, condition);
+            Assert.True(rejected.Status is 400 or 404 or 412, $"{condition}\n{rejected.Status} {rejected.Text}");
+        }
+        Assert.Equal(before is null, await run.FindMissingEffectAsync() is null);
 
         var first = await run.SendChangedAsync(request => request, headers);
         Assert.True(first.Status < 300, first.Text);
@@ -55,14 +70,5 @@ public sealed class EveryWriteTests(FaultySite site) : IClassFixture<FaultySite>
             Assert.Equal((first.Status, first.Text), (second.Status, second.Text));
             Assert.Contains("Idempotent-Replayed: true", second.Headers);
         }
-    }
-
-    private static string AddField(string request)
-    {
-        const string Field = "\"zzColour\":\"red\"";
-        var parts = request.Split(' ', 3);
-        var body = parts.ElementAtOrDefault(2) ?? "{}";
-        var start = body.IndexOf('{') + 1;
-        return $"{parts[0]} {parts[1]} {body.Insert(start, body[start] == '}' ? Field : Field + ",")}";
     }
 }

@@ -40,12 +40,15 @@ public sealed class IdempotencyTests(FaultySite site) : IClassFixture<FaultySite
         TestStory.Reply[] replies =
         [
             await SendAsync(site, Drafts, new { article = new { headline = word } }, key, Ann),
-            await SendAsync(site, Drafts + "?colour=red", Draft, key, Ann),
             await SendAsync(site, Drafts, Draft, key, Ann, "On-Behalf-Sections: sport"),
         ];
 
         Assert.All(replies, reply => Assert.Equal((422, "idempotency.reused"), (reply.Status, reply["code"])));
         Assert.Equal(1, await CountDraftsAsync());
+
+        var article = new { headline = word, body = "Text" };
+        await SendAsync(site, "POST /api/articles", article, key + "-article");
+        Assert.Equal(422, (await SendAsync(site, "POST /api/articles?import=true", article, key + "-article")).Status);
     }
 
     [Fact]

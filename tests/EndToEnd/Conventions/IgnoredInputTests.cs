@@ -60,15 +60,27 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
         Assert.Equal(status, (await SendAsync(site, "GET /api/me?colour=red", null, header)).Status);
 
     [Fact]
-    public async Task A_body_and_a_condition_that_an_endpoint_does_not_take_are_named()
+    public async Task A_write_without_a_body_takes_an_empty_one_and_no_condition()
     {
         const string Line = "POST /api/failed/retry";
 
-        var reply = await SendAsync(site, Line, new { colour = "red" }, "If-Match: \"3\"", "If-None-Match: *");
+        var conditional = await SendAsync(site, Line, new { }, "If-Match: \"3\"");
 
-        Assert.Equal(200, reply.Status);
-        Assert.Contains("Ignored-Fields: colour, If-Match, If-None-Match", reply.Headers);
+        Assert.Equal(
+            (400, "ignoredInput", "If-Match"),
+            (conditional.Status, conditional["code"], conditional["field"])
+        );
         Assert.Equal(200, (await SendAsync(site, Line, new { }, Strict)).Status);
+    }
+
+    [Fact]
+    public async Task If_Match_with_a_star_changes_an_article_but_creates_none()
+    {
+        var story = new TestStory(site);
+
+        Assert.Equal(412, (await story.PostAsync(null, "If-Match: *")).Status);
+        await story.PostAsync();
+        Assert.Equal(202, (await story.PostAsync(new { headline = "Second" }, "If-Match: *")).Status);
     }
 
     [Fact]
@@ -80,22 +92,15 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
             "unknownFilter",
             (await SendAsync(site, "POST /api/failed/retry", new { ids = "7".Split() }))["code"]
         );
-        Assert.Equal(200, (await SendAsync(site, "DELETE /api/failed?_=17")).Status);
+        Assert.Equal("ignoredInput", (await SendAsync(site, "DELETE /api/failed?_=17"))["code"]);
     }
 
     [Theory]
     [InlineData("time=2099-01-01T10:00:00Z", true)]
-    [InlineData("embargo=2099-01-01T10:00:00Z", true)]
-    [InlineData("publish_at=2099-01-01", true)]
-    [InlineData("publish_at=4070908800", true)]
-    [InlineData("time=14:00", true)]
-    [InlineData("time=now&publishAt=", false)]
-    [InlineData("draft=true", true)]
-    [InlineData("status=draft", true)]
     [InlineData("dryRun=true", true)]
-    [InlineData("time=1700000000", false)]
-    [InlineData("status=published&draft=false&dryRun=false&embargo=", false)]
-    public async Task A_hold_in_the_query_is_rejected_instead_of_publishing_at_once(string query, bool isHold)
+    [InlineData("draft=false", true)]
+    [InlineData("", false)]
+    public async Task An_unknown_parameter_is_rejected_instead_of_publishing_at_once(string query, bool isHold)
     {
         var story = new TestStory(site);
         var other = new TestStory(site);
@@ -114,11 +119,9 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
     }
 
     [Theory]
-    [InlineData("canonicalUrl", "nowhere")]
-    [InlineData("slug", "!!!")]
     [InlineData("template", "a-name-that-goes-on-for-much-longer-than-the-eighty-characters-that-a-template-may-have")]
     [InlineData("topics", "A topic that goes on for much longer than the eighty characters that a topic may have")]
-    public async Task A_strict_article_is_rejected_for_a_value_that_would_be_ignored(string field, string value)
+    public async Task A_strict_article_is_rejected_for_a_value_that_would_be_cut(string field, string value)
     {
         var story = new TestStory(site);
         var fields = new Dictionary<string, string> { [field] = value };
@@ -146,14 +149,14 @@ public sealed class IgnoredInputTests(OneProcessSite site) : IClassFixture<OnePr
     }
 
     [Fact]
-    public async Task A_strict_batch_rejects_only_the_lines_with_an_unknown_field()
+    public async Task A_batch_rejects_only_the_lines_with_an_unknown_field()
     {
         var good = new TestStory(site);
         var bad = new TestStory(site);
         var misspelt = bad.Create(new { source = new { name = "A", nmae = "B" } });
         var lines = $"{good.Create().ToJsonString()}\n{misspelt.ToJsonString()}\n";
 
-        var reply = await good.SendAsync("POST /api/articles", lines, Strict, "application/x-ndjson");
+        var reply = await good.SendAsync("POST /api/articles", lines, type: "application/x-ndjson");
 
         var answers = reply.Text.Split('\n');
         Assert.Contains("\"status\":202", answers[0]);

@@ -53,7 +53,9 @@ public sealed class TranslationRetractionTests(OneProcessSite site) : IClassFixt
         Assert.Contains("gets its retraction", (await original.SendAsync($"GET /api/drafts/{draft["id"]}/check")).Text);
 
         var translation = new TestStory(site);
-        var sent = await translation.PostAsync(new { language = "es", translationOf = new { id = original.Id } });
+        var sent = await translation.PostAsync(
+            new { language = "es", translationOf = new { id = original.Id, version = 1 } }
+        );
         await translation.WaitForPageAsync("Nobody was detained.");
 
         Assert.Contains("gets its retraction", sent.Text);
@@ -76,7 +78,7 @@ public sealed class TranslationRetractionTests(OneProcessSite site) : IClassFixt
             {
                 language,
                 urgency = 1,
-                translationOf = new { id = original.Id },
+                translationOf = new { id = original.Id, version = 1 },
             }
         );
 

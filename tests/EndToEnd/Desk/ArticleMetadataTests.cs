@@ -89,12 +89,12 @@ public sealed class ArticleMetadataTests(OneProcessSite site)
     }
 
     [Fact]
-    public async Task A_bad_value_is_named_and_ignored_in_a_whole_article_and_rejected_in_a_patch()
+    public async Task A_bad_value_is_rejected_in_a_whole_article_and_in_a_patch()
     {
-        var sent = await story.PostAsync(new { noIndex = "maybe", metaTitle = "Kept" });
+        var sent = await story.PostAsync(new { noIndex = "maybe" });
+        await story.PostAsync();
 
-        Assert.Equal((202, "noIndex"), (sent.Status, sent["ignored.0"]));
-        Assert.Equal("Kept", (await story.ReadAsync())["article.metaTitle"]);
+        Assert.Equal((400, "noIndex"), (sent.Status, sent["field"]));
         Assert.Equal(400, (await story.SendAsync("PATCH", new { noIndex = "maybe" })).Status);
         Assert.Equal(400, (await story.SendAsync("PATCH", new { canonicalUrl = "javascript:alert(1)" })).Status);
         Assert.Equal(400, (await story.SendAsync("PATCH", new { unpublishAt = site.Now.AddDays(-1) })).Status);

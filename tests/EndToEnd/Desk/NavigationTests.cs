@@ -21,6 +21,7 @@ public sealed class NavigationTests(OneProcessSite site) : IClassFixture<OneProc
         "/newsroom/redirects/csv",
         "/newsroom/sources.opml",
         // Steps that need a choice on the page before.
+        "/newsroom/held-posts",
         "/newsroom/newsletters/preview",
         "/newsroom/newsletters/send",
         "/newsroom/settings/languages/content",

@@ -296,7 +296,9 @@ public sealed class DeclarationTests(OneProcessSite site) : IClassFixture<OnePro
             Regex.Replace(await site.Operator.GetStringAsync(path), "\"lastUsed\":[^,]+,", "");
     }
 
-    private static bool TakesFile(string line) => line.Split('/')[^1] is "photo" or "media" or "sources.opml";
+    private static bool TakesFile(string line) =>
+        !line.StartsWith("DELETE ", StringComparison.Ordinal)
+        && line.Split('/')[^1] is "photo" or "media" or "sources.opml";
 
     private static bool IsNewsrooms(string path) => path.Split('/') is [_, "api", "drafts" or "people" or "audit", ..];
 

@@ -107,6 +107,7 @@ public sealed class DiskReserveTests(OneProcessSite site) : IClassFixture<OnePro
             "POST /api/sources",
             new
             {
+                policy = TestSite.AgencyPolicy,
                 name = "Mill",
                 address = $"http://127.0.0.1:{agency.Port}/feed",
                 language = "en",
@@ -143,7 +144,11 @@ public sealed class DiskReserveTests(OneProcessSite site) : IClassFixture<OnePro
             context.Response.WriteAsJsonAsync(new { entries })
         );
         var address = $"http://127.0.0.1:{agency.Port}/wireq/key/entries.json";
-        var source = "/api/sources/" + (await ApiCall.SendAsync(site, "POST /api/sources", new { address }))["id"];
+        var source =
+            "/api/sources/"
+            + (await ApiCall.SendAsync(site, "POST /api/sources", new { policy = TestSite.AgencyPolicy, address }))[
+                "id"
+            ];
         Assert.Equal("200: 1", await PollAsync());
 
         Leave(TwoReserves);

@@ -76,19 +76,20 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
     }
 
     [Fact]
-    public async Task A_date_weeks_ahead_rejects_a_document_and_holds_an_imported_post_or_page()
+    public async Task A_date_weeks_ahead_holds_a_document_and_an_imported_post_or_page()
     {
         var time = site.Now.AddDays(30);
         var document = new Sender(site, time);
         var post = new Sender(site, time);
-        Assert.Equal(400, await document.SendDocumentAsync(document.Ninjs));
-        Assert.Equal(400, await document.SendDocumentAsync(document.WebPage));
+        Assert.Equal(202, await document.SendDocumentAsync(document.Ninjs));
+        Assert.Equal(202, await document.SendDocumentAsync(document.WebPage));
         await post.ImportAsync("publish");
         var export = new TestExport("https://old.example");
         var page = export.Post(1, "Prices", type: "page", time: time.UtcDateTime, slug: export.Run);
         var report = await site.ReadReportAsync(await site.ImportAsync(export.WordPress(page)));
         await site.SettleAsync();
 
+        Assert.False(await document.IsPublicAsync());
         Assert.False(await post.IsPublicAsync());
         Assert.Contains("The page is imported unpublished.", report);
         Assert.Null(await site.FollowAsync("/" + export.Run));
@@ -116,13 +117,11 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
     }
 
     [Fact]
-    public async Task A_page_with_a_past_date_or_a_year_of_another_calendar_is_accepted()
+    public async Task A_saved_page_with_a_year_of_another_calendar_is_accepted()
     {
         var buddhist = new Sender(site, site.Now.AddYears(543));
-        var past = new Sender(site, site.Now.AddDays(-1));
 
         Assert.Equal(202, await buddhist.SendDocumentAsync(buddhist.WebPage));
-        Assert.Equal(201, await past.SendAsync("POST /api/site/pages", past.StaticPage));
     }
 
     [Fact]
@@ -146,7 +145,12 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
         var mail =
             $"From: desk@wire.example\r\nDate: {site.Now.AddHours(1):r}\r\nSubject: Budget {story.Marker}\r\n"
             + "\r\nThe council has passed the budget for the coming year.\r\n";
-        var sent = await story.SendAsync("POST /api/documents", mail, type: "message/rfc822");
+        var sent = await story.SendAsync(
+            "POST /api/documents",
+            mail,
+            await site.GetAgencyHeaderAsync(),
+            "message/rfc822"
+        );
         await site.SettleAsync();
 
         Assert.NotNull(await site.GetArticlePageAsync(sent["id"]!));
@@ -280,7 +284,9 @@ public sealed class FutureDateTests(OneProcessSite site) : IClassFixture<OneProc
         public async Task<int> SendAsync(string line, object body) => (await earlier.SendAsync(line, body)).Status;
 
         public async Task<int> SendDocumentAsync(string document) =>
-            (await story.SendAsync("POST /api/documents", document, type: "text/plain")).Status;
+            (
+                await story.SendAsync("POST /api/documents", document, await site.GetAgencyHeaderAsync(), "text/plain")
+            ).Status;
 
         public async Task<int> ChangeAsync(string line, JsonObject body)
         {

@@ -12,35 +12,51 @@ public sealed class UnclearRequestTests(OneProcessSite site)
     private readonly TestStory story = new(site);
 
     [Theory, Trait("level", "quick")]
-    [InlineData("pages", """{"title":"Secret","draft":true}""")]
-    [InlineData("pages", """{"title":"Secret","status":"draft"}""")]
-    [InlineData("pages", """{"title":"Secret","embargo":"2040-01-01T00:00:00Z"}""")]
-    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","draft":true}""")]
-    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","Draft":"yes"}""")]
-    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","isDraft":1}""")]
-    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","is_draft":true}""")]
-    [InlineData("articles", """{"headline":"Secret","body":"<p>Not yet.</p>","published":false}""")]
-    [InlineData("pages", """{"title":"Secret","visibility":"private"}""")]
-    public async Task An_unknown_field_that_asks_to_hide_something_is_rejected(string kind, string json) =>
-        Assert.Equal(
-            400,
-            (await story.SendAsync(kind == "pages" ? "POST /api/site/pages" : "POST /api/articles", json)).Status
-        );
-
-    [Theory, Trait("level", "quick")]
-    [InlineData("site/pages", """{"title":"One","draft":false}""", "draft")]
-    [InlineData("site/pages", """{"title":"Two","status":"published"}""", "status")]
-    [InlineData("site/pages", """{"Title":"Three","embargo":null}""", "embargo")]
-    [InlineData("site/pages", """{"title":"Open","visibility":"public"}""", "visibility")]
-    [InlineData("site/pages", """{"title":"Dated","published":"2020-01-01"}""", "published")]
-    [InlineData("site/pages", """{"title":"Undated","published":null}""", "published")]
+    [InlineData("site/pages", """{"title":"Secret","draft":true}""", "draft")]
+    [InlineData("site/pages", """{"title":"Secret","embargo":null}""", "embargo")]
+    [InlineData("site/pages", """{"title":"Secret","visibility":"private"}""", "visibility")]
     [InlineData("site/sections", """{"name":"Archive","hidden":true}""", "hidden")]
     [InlineData("site/redirects", """{"from":"/old","to":"/new","code":302}""", "code")]
-    public async Task Any_other_unknown_field_is_accepted_and_named(string path, string json, string field)
+    [InlineData("articles", """{"headline":"Secret","body":"Not yet.","draft":false}""", "draft")]
+    [InlineData("articles", """{"headline":"Secret","body":"Not yet.","slug":"!!!"}""", "slug")]
+    [InlineData("articles", """{"headline":"Secret","body":"Not yet.","canonicalUrl":"nowhere"}""", "canonicalUrl")]
+    [InlineData("articles", """{"headline":"Secret","body":"Not yet.","relatedIds":["one"]}""", "relatedIds")]
+    [InlineData("drafts", """{"article":{"videos":[{"address":"a","titel":"A"}]}}""", "article.videos[0].titel")]
+    public async Task An_unknown_field_or_an_unusable_value_is_rejected_whatever_it_says(
+        string path,
+        string json,
+        string field
+    )
     {
         var reply = await story.SendAsync("POST /api/" + path, json);
-        Assert.Equal((201, field, null), (reply.Status, reply["ignored.0"], reply["ignored.1"]));
-        Assert.Contains("Ignored-Fields: " + field, reply.Headers);
+        Assert.Equal((400, field), (reply.Status, reply["field"]));
+    }
+
+    [Theory]
+    [InlineData("site/sections", """{"name":"Sent back"}""", "PATCH", "", "description")]
+    [InlineData("site/pages", """{"title":"Sent back"}""", "PATCH", "", "standfirst")]
+    [InlineData("site/redirects", """{"from":"/sent-back","to":"/latest"}""", "PUT", "", "to")]
+    [InlineData("articles", """{"headline":"Sent back","body":"Text"}""", "PUT", "/versions/1", "standfirst")]
+    public async Task What_a_read_returns_can_be_changed_and_sent_back(
+        string path,
+        string json,
+        string method,
+        string part,
+        string field
+    )
+    {
+        var url = $"/api/{path}/{(await story.SendAsync("POST /api/" + path, json))["id"]}";
+        await site.SettleAsync();
+        var read = JsonNode.Parse((await story.SendAsync($"GET {url}{part}")).Text)!;
+        read = read["article"] ?? read;
+        read[field] = "/changed";
+
+        var reply = await story.SendAsync($"{method} {url}", read);
+
+        Assert.True(reply.Status == 200, reply.Text);
+        Assert.Contains("id", reply.Headers.Split("Ignored-Fields: ")[1].Split('\n')[0].Split(", "));
+        Assert.Contains("/changed", (await story.SendAsync("GET " + url)).Text);
+        Assert.Equal(400, (await story.SendAsync($"{method} {url}", new { id = "alone" })).Status);
     }
 
     [Theory]
@@ -51,12 +67,15 @@ public sealed class UnclearRequestTests(OneProcessSite site)
     )]
     [InlineData("articles", """{"headline":"5","body":"Text","notes":[{"text":"A","knd":1}]}""", "notes[0].knd")]
     [InlineData("site/pages", """{"title":"Six","pictures":[{"mediaId":"ID","captoin":""}]}""", "pictures[0].captoin")]
-    public async Task An_unknown_field_inside_a_known_one_is_named_with_its_path(string path, string json, string field)
+    public async Task An_unknown_field_inside_a_known_one_is_rejected_with_its_path(
+        string path,
+        string json,
+        string field
+    )
     {
         var picture = await TestPicture.UploadAsync(site);
         var reply = await story.SendAsync("POST /api/" + path, json.Replace("ID", picture.Id));
-        Assert.True(reply.Status < 300, reply.Text);
-        Assert.Equal((field, null), (reply["ignored.0"], reply["ignored.1"]));
+        Assert.Equal((400, field), (reply.Status, reply["field"]));
     }
 
     [Theory]
@@ -68,54 +87,6 @@ public sealed class UnclearRequestTests(OneProcessSite site)
         await SendAsync(site, $"PATCH /api/uploads/{id}?offset=0", "one"u8.ToArray());
         var reply = await SendAsync(site, $"POST /api/{path}?upload={id}", "two"u8.ToArray());
         Assert.Equal((400, true), (reply.Status, reply.Text.Contains("not both")));
-    }
-
-    [Theory]
-    [InlineData("\"!!!\"")]
-    [InlineData("7")]
-    [InlineData("""{"current":"bridge"}""")]
-    public async Task An_unusable_slug_is_ignored_with_a_notice(string slug)
-    {
-        var reply = await story.PostAsync(new { slug = JsonNode.Parse(slug) });
-        Assert.Equal(202, reply.Status);
-        Assert.StartsWith("slug: ignored", reply["changes.0"]);
-    }
-
-    [Fact]
-    public async Task An_article_that_says_it_is_no_draft_is_accepted() =>
-        Assert.Equal(
-            202,
-            (
-                await story.PostAsync(
-                    new
-                    {
-                        draft = 0,
-                        isDraft = "false",
-                        drafted = true,
-                    }
-                )
-            ).Status
-        );
-
-    [Fact]
-    public async Task An_unknown_field_of_a_line_is_named_also_when_the_line_is_repeated()
-    {
-        var line = story.Create(new { standfrist = "Typo" }).ToJsonString();
-        for (var round = 0; round < 2; round++)
-        {
-            var reply = await story.SendAsync("POST /api/articles", line, type: "application/x-ndjson");
-            Assert.Contains("\"ignored\":[\"standfrist\"]", reply.Text);
-        }
-    }
-
-    [Fact]
-    public async Task A_misspelt_field_of_a_share_link_is_named()
-    {
-        var draft = await SendAsync(site, "POST /api/drafts", new { });
-        Assert.Equal(
-            "hour",
-            (await SendAsync(site, $"POST /api/drafts/{draft["id"]}/share", new { hour = 1 }))["ignored.0"]
-        );
     }
 
     [Fact]

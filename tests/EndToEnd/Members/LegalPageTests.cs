@@ -148,7 +148,7 @@ public sealed class LegalPageTests(MemberSite site) : MemberTestBase(site), ICla
             await CreateReader().Browser.SubmitAsync("/_account/donate", ("amount", "5"), ("terms", Wording))
         );
 
-        await CallAsync($"{method} /api/site/pages/{title}", new { isDraft = true });
+        await CallAsync($"{method} /api/site/pages/{title}", method == "DELETE" ? null : new { isDraft = true });
         var page = await OrderAsync(reader, "terms", Wording);
 
         Assert.Contains("Our terms are not available", page);
@@ -211,7 +211,7 @@ public sealed class LegalPageTests(MemberSite site) : MemberTestBase(site), ICla
     private Task AddEditionAsync() =>
         CallAsync("PATCH /api/site/settings", new { editions = new[] { new { language = "de" } } });
 
-    private async Task CallAsync(string request, object body)
+    private async Task CallAsync(string request, object? body)
     {
         var reply = await ApiCall.SendAsync(Site, request, body);
         Assert.True(reply.Status < 300, reply.Text);

@@ -67,7 +67,7 @@ public sealed class ModuleContractTests
 
     private static async Task AssertApiAsync(TestSite site, string note)
     {
-        var body = new { text = "checked", colour = "red" };
+        var body = new { text = "checked" };
         var forged =
             "Broadsheet-Caller: "
             + Uri.EscapeDataString("""{"key":{"hash":"0123456789ab","madeAt":"2026-01-01T00:00:00Z"}}""");
@@ -93,7 +93,7 @@ public sealed class ModuleContractTests
         );
 
         Assert.Equal("چاپ for Ann", written["by"]);
-        Assert.Contains("Ignored-Fields: colour", written.Headers);
+        Assert.Equal("colour", (await SendAsync(site, "PUT " + note, new { text = "red", colour = "red" }))["field"]);
         Assert.Equal(404, (await SendAsync(site, "GET /api/notes/no/such")).Status);
         var description = await GenerateDescriptionAsync(site);
         Assert.Equal("write", description["paths./api/notes/{id}.put.security.0.key.0"]);

@@ -110,7 +110,15 @@ public sealed class OneProcessDoctorTests
 
     private static async Task AddSourceAsync(AllInOneProcess site, string name, string address)
     {
-        using var added = await site.Operator.PostAsJsonAsync("/api/sources", new { name, address });
+        using var added = await site.Operator.PostAsJsonAsync(
+            "/api/sources",
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                name,
+                address,
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, added.StatusCode);
     }
 

@@ -21,6 +21,9 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
     public string? TypedWord =>
         script.Head.Contains("={word}") && IsPage(request.Split(' ')[1]) ? values["word"] : null;
 
+    /// <summary>The line of the write, with its placeholders filled.</summary>
+    public string Request => request;
+
     public static bool IsPage(string path) => Page().IsMatch(path);
 
     public async Task PrepareAsync()
@@ -160,6 +163,8 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
             message.Content = CreateContent(parts.ElementAtOrDefault(2) ?? "", IsPage(path));
         foreach (var header in added.Select(header => header.Split(": ")))
             message.Headers.TryAddWithoutValidation(header[0], header[1]);
+        if (path == "/api/documents")
+            message.Headers.Add("Authorization", (await site.GetAgencyHeaderAsync()).Split(": ")[1]);
         using var stranger = new NewsroomClient(site.Address);
         var client = path.Split('/', '?')[1] switch
         {

@@ -34,12 +34,12 @@ public sealed class SecondStepRestrictionTests(MemberSite site) : MemberTestBase
     }
 
     [Fact]
-    public async Task A_translation_that_names_no_version_takes_the_restriction_too()
+    public async Task A_translation_that_names_no_version_is_rejected_instead_of_being_free()
     {
         await story.PostAsync(new { restrictedTo = "paid" });
-        await translation.PostAsync(new { translationOf = story.Id });
 
-        Assert.Equal("paid", (await translation.ReadAsync())["article.restrictedTo.0"]);
+        Assert.Equal(400, (await translation.PostAsync(new { translationOf = story.Id })).Status);
+        Assert.Equal(400, (await translation.PostAsync(new { translationOf = new { id = story.Id } })).Status);
     }
 
     [Fact]
@@ -49,19 +49,17 @@ public sealed class SecondStepRestrictionTests(MemberSite site) : MemberTestBase
         await story.ReadAsync();
         await story.SendAsync("DELETE");
         await Site.SettleAsync();
-        Assert.Equal(200, (await story.SendAsync("POST /erase", new { reason = "A request" })).Status);
+        Assert.Equal(200, (await story.SendAsync("POST /erase")).Status);
 
         Assert.Equal("review", (await translation.PostAsync(Link))["state"]);
     }
 
-    [Theory]
-    [InlineData("paid", true)]
-    [InlineData("public", false)]
-    public async Task A_live_post_for_members_is_rejected(string visibility, bool isRejected)
+    [Fact]
+    public async Task A_live_post_for_members_is_rejected()
     {
         await story.PostAsync(new { kind = "Live" });
-        var reply = await story.SendAsync("POST /posts", new { body = "<p>Words</p>", visibility });
-        Assert.Equal(isRejected, reply.Status >= 400);
+        var reply = await story.SendAsync("POST /posts", new { body = "<p>Words</p>", visibility = "paid" });
+        Assert.Equal(400, reply.Status);
     }
 
     [Fact]

@@ -29,7 +29,16 @@ internal sealed class TestWire(TestSite site) : IAsyncDisposable
     {
         var wire = new TestWire(site);
         wire.server = await LocalWebServer.StartAsync(wire.RespondAsync);
-        var added = await ApiCall.SendAsync(site, "POST /api/sources", new { name = "Wire", address = wire.Address });
+        var added = await ApiCall.SendAsync(
+            site,
+            "POST /api/sources",
+            new
+            {
+                policy = TestSite.AgencyPolicy,
+                name = "Wire",
+                address = wire.Address,
+            }
+        );
         wire.Url = "/api/sources/" + added["id"];
         return wire;
     }

@@ -22,6 +22,11 @@ public abstract partial class TestSite : IAsyncLifetime
     /// <summary>The key that every site under test is given.</summary>
     protected const string TestKey = "test-key-of-the-end-to-end-suite-0123456789";
 
+    /// <summary>The review policy of the tests' sources, drop folders and agency keys.</summary>
+    public const string AgencyPolicy = "review-doubtful";
+
+    private string? agencyKey;
+
     /// <summary>Name of the shape, for messages.</summary>
     public abstract string Shape { get; }
 
@@ -40,7 +45,9 @@ public abstract partial class TestSite : IAsyncLifetime
     /// <summary>Host name by which the site reaches a server of the tests; null if it cannot.</summary>
     public virtual string? TestHostName => "127.0.0.1";
 
-    /// <summary>Whether it runs in the test process. Only then it can settle, and has a clock that tests move.</summary>
+    /// <summary>
+    /// Whether it runs in the test process. Only then it can settle, and has a clock that tests move.
+    /// </summary>
     public bool IsHosted => Activity is not null;
 
     /// <summary>Whether a browser sends requests, so that a settled site may still be about to get one.</summary>
@@ -98,6 +105,7 @@ public abstract partial class TestSite : IAsyncLifetime
             ["Site__Mirrors__1"] = "https://" + UnreachableMirror,
             ["Telemetry__BackupFolder"] = folder,
             ["Ingestion__ApiKey"] = TestKey,
+            ["Ingestion__DropPolicy"] = AgencyPolicy,
             ["Ingestion__Fetch__AllowedNetworks__0"] = "127.0.0.0/8",
             ["Ingestion__Fetch__TimeLimit"] = FetchTimeLimit.ToString(),
             ["Ingestion__Pictures__Patience"] = PicturePatience.ToString(),
@@ -136,14 +144,39 @@ public abstract partial class TestSite : IAsyncLifetime
         return await ReadAcceptedIdAsync(answer);
     }
 
-    /// <summary>Posts a saved page and returns the article's id.</summary>
+    /// <summary>Posts a saved page or an agency's document, and returns the article's id.</summary>
     public async Task<string> PostDocumentAsync(string text, string mediaType = "text/plain")
     {
-        using var answer = await Operator.PostAsync(
-            "/api/documents",
-            new StringContent(text, Encoding.UTF8, mediaType)
-        );
+        using var answer = await PostAsAgencyAsync(new StringContent(text, Encoding.UTF8, mediaType));
         return await ReadAcceptedIdAsync(answer);
+    }
+
+    /// <summary>
+    /// The header of a key whose documents are published. Those of the site's own key wait in review.
+    /// </summary>
+    public async Task<string> GetAgencyHeaderAsync()
+    {
+        if (agencyKey is null)
+        {
+            string[] scopes = ["read", "write", "kill"];
+            var settings = new
+            {
+                label = "Agency",
+                scopes,
+                policy = AgencyPolicy,
+            };
+            using var made = await Operator.PostAsJsonAsync("/api/keys", settings);
+            agencyKey = (string)(await made.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonNode>())!["key"]!;
+        }
+        return "Authorization: Bearer " + agencyKey;
+    }
+
+    /// <summary>Posts a document with the key of <see cref="GetAgencyHeaderAsync"/>.</summary>
+    public async Task<HttpResponseMessage> PostAsAgencyAsync(HttpContent document)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/documents") { Content = document };
+        request.Headers.Add("Authorization", (await GetAgencyHeaderAsync()).Split(": ")[1]);
+        return await Operator.SendAsync(request);
     }
 
     /// <summary>The id in a 202 answer.</summary>

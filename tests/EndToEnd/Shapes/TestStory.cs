@@ -49,7 +49,8 @@ public sealed class TestStory(TestSite site)
                         versioncreated = site.Now.AddMinutes(wireVersion++ - 60),
                     },
                     fields
-                )
+                ),
+                await site.GetAgencyHeaderAsync()
             )
         );
 

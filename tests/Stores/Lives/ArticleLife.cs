@@ -405,7 +405,8 @@ internal sealed class ArticleLife(SimulatedSite site, IArticleStore store, int s
             ReceiptId = Guid.NewGuid(),
             ReceivedAt = Now,
             Article = article,
-            Origin = origin,
+            // These senders always state their embargo. The release model has those that leave it out.
+            Origin = article.Embargo is null ? (origin ?? new()) with { LiftsEmbargo = true } : origin,
         };
         return SendAsync(() => site.Receiver.StoreAndAnnounceAsync([received], None));
     }

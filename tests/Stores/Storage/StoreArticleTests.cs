@@ -346,7 +346,12 @@ public abstract class StoreArticleTests : IAsyncLifetime
     {
         await ReceiveAsync(CreateCopy('a'));
         await ReceiveAsync(CreateCopy('a', "<p>Planned.</p>", Noon.AddHours(2), minutes: 1));
-        await ReceiveAsync(CreateCopy('a', "<p>Urgent.</p>", minutes: 2));
+        await ReceiveAsync(
+            CreateCopy('a', "<p>Urgent.</p>", minutes: 2) with
+            {
+                Origin = new() { LiftsEmbargo = true },
+            }
+        );
         time.Advance(TimeSpan.FromHours(2));
         await SweepAndListAnnouncedAsync();
         var stored = (await Store.FindAsync("aaaaaaaaaaaaaaaa", CancellationToken.None))!;

@@ -149,7 +149,7 @@ public sealed class ApiKeyTests
         using var forbidden = await agency.PostAsync("/api/keys", null);
         Assert.Equal(HttpStatusCode.Forbidden, forbidden.StatusCode);
         Assert.Equal(
-            [("review-doubtful", null), ("review-all", "dpa")],
+            [(null, null), ("review-all", "dpa")],
             (await ListKeysAsync(all)).Select(key => (GetText(key!, "policy"), GetText(key!, "profile")))
         );
     }
@@ -194,12 +194,12 @@ public sealed class ApiKeyTests
         await using var service = await IngestionFixture.StartAsync();
         using var browser = service.CreateClient(key: null);
         await SignInAsync(browser, IngestionFixture.ApiKey);
-        Assert.Contains(
-            """<option value="review-all" selected="">""",
+        Assert.Matches(
+            """<input type="radio" name="policy" value="review-all"[^>]* checked[ =>]""",
             await SendFormAsync(browser, "/ops/keys/add", ("scope", "operate"), ("policy", "review-all"))
         );
         Assert.Contains(
-            "Review everything</p>",
+            "Somebody who may send things early</p>",
             await SendFormAsync(browser, "/ops/keys/add", ("scope", "write"), ("policy", "review-all"), ("profile", ""))
         );
     }

@@ -10,7 +10,7 @@ public sealed class EuropaPressReaderTests
     public void An_item_is_an_article()
     {
         var draft = ReadSingle(
-            "<NOTICIA><CODIGO>20260905181604</CODIGO><FECHA>05/09/2026</FECHA><HORA>18:16:04</HORA>"
+            "<NOTICIA><CODIGO>20260905181604</CODIGO><FECHA>05/04/2026</FECHA><HORA>18:16:04</HORA>"
                 + "<TITULAR>El ferry zarpa</TITULAR><ENTRADILLA>Tras tres años</ENTRADILLA>"
                 + "<CONTENIDO>Salió a las nueve."
                 + "</CONTENIDO><FIRMA>Mara Velde</FIRMA></NOTICIA>"
@@ -21,7 +21,7 @@ public sealed class EuropaPressReaderTests
         );
         Assert.Equal(["Mara Velde"], draft.Bylines);
         // The day comes first, and the time is Spain's.
-        Assert.Equal(new DateTimeOffset(2026, 9, 5, 16, 16, 4, TimeSpan.Zero), draft.FirstPublished);
+        Assert.Equal(new DateTimeOffset(2026, 4, 5, 16, 16, 4, TimeSpan.Zero), draft.FirstPublished);
     }
 
     [Theory]

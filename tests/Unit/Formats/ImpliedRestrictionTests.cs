@@ -11,11 +11,7 @@ public sealed class ImpliedRestrictionTests
     [InlineData("""{"Visibility":"Paid"}""", "paid", 0)]
     [InlineData("""{"visibility":"tiers"}""", "paid", 1)]
     [InlineData("""{"visibility":"status:-free"}""", "paid", 1)]
-    [InlineData("""{"visibility":["paid"]}""", "paid", 0)]
-    [InlineData("""{"isAccessibleForFree":"https://schema.org/False"}""", "paid", 0)]
-    [InlineData("""{"isAccessibleForFree":"https://schema.org/True","visibility":["web",{"app":true}]}""", null, 0)]
     [InlineData("""{"isAccessibleForFree":false}""", "paid", 0)]
-    [InlineData("""{"is_accessible_for_free":"False"}""", "paid", 0)]
     [InlineData("""{"visibility":"public","isAccessibleForFree":true}""", null, 0)]
     [InlineData("""{"visibility":"paid","restrictedTo":[]}""", null, 0)]
     [InlineData("""{"visibility":"tiers","restrictedTo":"patron"}""", "patron", 0)]
@@ -28,22 +24,5 @@ public sealed class ImpliedRestrictionTests
         var draft = ArticleRequest.Parse(Encoding.UTF8.GetBytes(json), null).Value!.ToDraft();
         Assert.Equal(level, draft.RestrictedTo?.SingleOrDefault());
         Assert.Equal(doubts, draft.Doubts.Count);
-    }
-
-    [Theory]
-    [InlineData("'abcdefgh23456777'", 1)]
-    [InlineData("{'ID':'abcdefgh23456777'}", 1)]
-    [InlineData("{'id':'abcdefgh23456777','version':0}", 1)]
-    [InlineData("{'id':'abcdefgh23456777','version':'latest'}", 1)]
-    [InlineData("{'id':'abcdefgh23456777','version':3}", 3)]
-    [InlineData("'my-own-guid'", null)]
-    [InlineData("{'guid':'abcdefgh23456777'}", null)]
-    [InlineData("17", null)]
-    public void An_original_without_a_version_is_linked_and_any_other_value_is_ignored(string value, int? version)
-    {
-        var json = $"{{'translationOf':{value}}}".Replace('\'', '"');
-        var sent = ArticleRequest.Parse(Encoding.UTF8.GetBytes(json), null).Value!;
-        Assert.Equal(version, sent.TranslationOf?.Version);
-        Assert.Equal(version is null, sent.Unknown?.ContainsKey("translationOf") == true);
     }
 }

@@ -104,7 +104,7 @@ public sealed class NewsMl1ReaderTests
     }
 
     [Fact]
-    public void An_embargo_in_a_comment_is_in_the_time_of_the_agency()
+    public void A_comment_without_a_zone_is_read_in_the_time_of_the_agency_and_waits()
     {
         var item = Create("Embargoed")
             .Replace("<NewsComponent>", "<Comment> Embargoed to 0001 Tuesday May 05 </Comment><NewsComponent>")
@@ -113,7 +113,7 @@ public sealed class NewsMl1ReaderTests
                 "<AdministrativeMetadata><Provider><Party FormalName='The Press Association'/></Provider>"
                     + "</AdministrativeMetadata><DescriptiveMetadata>"
             );
-        Assert.Equal(new DateTimeOffset(2026, 5, 4, 23, 1, 0, TimeSpan.Zero), WireSample.ReadSingle(item).Embargo);
+        Assert.Equal(new DateTimeOffset(2026, 5, 4, 23, 1, 0, TimeSpan.Zero), WireSample.ReadSuggestedTime(item));
     }
 
     [Fact]
@@ -174,8 +174,8 @@ public sealed class NewsMl1ReaderTests
     }
 
     [Theory]
-    [InlineData("Usable", "Embargoed to 0001 Thursday June 4", "2026-06-03T23:01:00Z")]
-    [InlineData("Embargoed", "Embargoed to 0001 Thursday June 4", "2026-06-03T23:01:00Z")]
+    [InlineData("Usable", "Embargoed to 0001 BST Thursday June 4", "2026-06-03T23:01:00Z")]
+    [InlineData("Embargoed", "Embargoed to 0001 BST Thursday June 4", "2026-06-03T23:01:00Z")]
     [InlineData("Embargoed", "Embargoed until 0001 GMT, 4 January", "2027-01-04T00:01:00Z")]
     public void An_embargo_in_a_comment_holds_the_article_until_its_end(string status, string comment, string end)
     {

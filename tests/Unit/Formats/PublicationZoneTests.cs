@@ -31,12 +31,17 @@ public sealed class PublicationZoneTests
         string expected
     )
     {
-        foreach (var field in new[] { $"\"embargoed\":\"{time}\"", $"\"usageterms\":\"EMBARGOED UNTIL {time}\"" })
-        {
-            var item =
-                $$"""{"uri":"u","source":"{{source}}","headline":"Prize won","body_text":"She won.",{{field}}}""";
-            Assert.Equal(expected, Format(PublicationZone.Assume(zone, () => WireSample.ReadSingle(item)).Embargo));
-        }
+        var item = $$"""{"uri":"u","source":"{{source}}","headline":"Prize won","body_text":"She won.",FIELD}""";
+        var withField = item.Replace("FIELD", $"\"embargoed\":\"{time}\"");
+        var withNotice = item.Replace("FIELD", $"\"usageterms\":\"EMBARGOED UNTIL {time}\"");
+
+        Assert.Equal(expected, Format(PublicationZone.Assume(zone, () => WireSample.ReadSingle(withField)).Embargo));
+        var ofNotice = PublicationZone.Assume(zone, () =>
+            char.IsLetter(time[^1])
+                ? WireSample.ReadSingle(withNotice).Embargo
+                : WireSample.ReadSuggestedTime(withNotice)
+        );
+        Assert.Equal(expected, Format(ofNotice));
     }
 
     [Fact]

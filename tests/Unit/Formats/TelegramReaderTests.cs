@@ -78,7 +78,7 @@ public sealed class TelegramReaderTests
     [InlineData(
         "eca0123 3 i 380  dpa 0045\n\nNorland/ferries/\nREFILE\n1ST LEAD\nNorland taxes its ferries and\nits bridges\n"
             + "By Ida Marsh, The Lowmere Tribune =\n\nLowmere (dpa) - Norland will tax ferries.\n\nSkippers protest.\n\n"
-            + "# Notebook\n\n## Note to editors\n- adds tax\n\n212322 GMT Nov 26\n",
+            + "# Notebook\n\n## Note to editors\n- adds tax\n\n212322 GMT Apr 26\n",
         "Ida Marsh"
     )]
     [InlineData(
@@ -176,7 +176,8 @@ public sealed class TelegramReaderTests
 
     [Theory]
     [InlineData("EMBARGOED until 0600 GMT 4 May 2026=", "2026-05-04T06:00:00Z")]
-    [InlineData("Sperrfrist: 4. Mai 2026, 08.00 Uhr =", "2026-05-04T06:00:00Z")]
+    [InlineData("Sperrfrist: 4. Mai 2026, 08.00 Uhr MESZ =", "2026-05-04T06:00:00Z")]
+    [InlineData("Sperrfrist: 4. Mai 2026, 08.00 Uhr =", null)]
     [InlineData("HOLD FOR RELEASE Monday morning=", null)]
     [InlineData("Sperrfrist: Montag, 15.00 Uhr =", null)]
     public void An_embargo_in_words_is_read_or_holds_the_message(string notice, string? end)

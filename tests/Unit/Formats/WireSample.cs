@@ -21,6 +21,15 @@ internal static class WireSample
         return draft;
     }
 
+    /// <summary>Our reading of the only article's notice, which is not exact and so schedules nothing.</summary>
+    public static DateTimeOffset? ReadSuggestedTime(string text)
+    {
+        var draft = Assert.Single(ReadAll(text).Items);
+        Assert.Null(draft.Embargo);
+        Assert.Contains(draft.Doubts, doubt => doubt.Contains("does not state date, time and zone"));
+        return draft.SuggestedTime;
+    }
+
     public static AgencyDocument ReadAll(string text, string? type = null, string? profile = null)
     {
         var result = DocumentReader.Read(Encoding.UTF8.GetBytes(text), type).Decide(profile);
@@ -52,6 +61,9 @@ internal static class WireSample
             }
         );
 
-    public static ArticleDraft Decide(this ArticleDraft draft, string? profile = null, string? policy = null) =>
-        PublicationPolicy.Decide(draft, new(policy, profile), PublicationZone.Current?.Id, Now).Draft;
+    public static ArticleDraft Decide(
+        this ArticleDraft draft,
+        string? profile = null,
+        string? policy = SourcePolicy.ReviewDoubtful
+    ) => PublicationPolicy.Decide(draft, new(policy, profile), PublicationZone.Current?.Id, Now).Draft;
 }

@@ -75,11 +75,13 @@ public sealed class ArticlePatchTests
     [Fact]
     public void Every_member_that_a_request_states_can_be_read_back_changed_and_is_missed_when_left_out()
     {
-        string[] others = ["guid", "updated", "embargo", "note", "unknown"];
+        string[] others = ["guid", "updated", "embargo", "note"];
+        string[] ofOtherSystems = ["publishAt", "embargoUntil", "visibility", "isAccessibleForFree"];
         var members = typeof(ArticleRequest)
             .GetProperties()
+            .Where(property => property.SetMethod!.IsPublic)
             .Select(property => char.ToLowerInvariant(property.Name[0]) + property.Name[1..])
-            .Except(others)
+            .Except([.. others, .. ofOtherSystems])
             .ToList();
         var full = Article with
         {
@@ -134,16 +136,6 @@ public sealed class ArticlePatchTests
                 )
                 .Order()
         );
-    }
-
-    [Fact]
-    public void Members_that_an_article_does_not_have_are_named()
-    {
-        var sent = JsonInput.Parse<ArticleRequest>(
-            """{ "headline": "x", "Body": "y", "tags": ["a"], "author": null }"""u8
-        );
-        Assert.Equal(["tags", "author"], ArticleStatement.FindIgnored(sent.Value!));
-        Assert.Null(ArticleStatement.FindIgnored(new ArticleRequest { Headline = "x" }));
     }
 
     [Theory]

@@ -78,6 +78,7 @@ internal sealed class AgencyFixture : IHttpClientFactory, IAsyncDisposable
     {
         var settings = new SourceSettings
         {
+            Policy = SourcePolicy.ReviewDoubtful,
             Address = Origin + path,
             Credentials = token is null ? null : new() { Token = token },
         };

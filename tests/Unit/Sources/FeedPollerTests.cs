@@ -173,6 +173,7 @@ public sealed class FeedPollerTests : HttpMessageHandler, IHttpClientFactory
     {
         var source = new FeedSource
         {
+            Policy = SourcePolicy.ReviewDoubtful,
             Id = "large",
             Name = "Large",
             Address = Address,

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Ingestion.Intake;
 using Broadsheet.Ingestion.Sources;
@@ -62,6 +63,7 @@ public sealed class HostileSourceTests : HttpMessageHandler, IHttpClientFactory
                 await services.Sources.AddAsync(
                     new FeedSource
                     {
+                        Policy = SourcePolicy.ReviewDoubtful,
                         Id = $"{kind}-{number}",
                         Name = $"{kind} {number}",
                         Address = $"http://{kind}-{number}.example/",

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Fetching;
 using Broadsheet.Formats.Feeds;
 using Broadsheet.Hosting.Backup;
@@ -79,6 +80,7 @@ public sealed class HubSubscriberTests : HttpMessageHandler, IHttpClientFactory
         using var answer = new HttpResponseMessage();
         var source = new FeedSource
         {
+            Policy = SourcePolicy.ReviewDoubtful,
             Id = "aaaa",
             Name = "News",
             Address = Address.AbsoluteUri,

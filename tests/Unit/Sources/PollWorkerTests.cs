@@ -72,6 +72,7 @@ public sealed class PollWorkerTests : HttpMessageHandler, IHttpClientFactory
             await services.Sources.AddAsync(
                 new FeedSource
                 {
+                    Policy = SourcePolicy.ReviewDoubtful,
                     Id = $"source-{number}",
                     Name = $"Source {number}",
                     Address = address,

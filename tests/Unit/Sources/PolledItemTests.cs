@@ -11,6 +11,7 @@ public sealed class PolledItemTests : HttpMessageHandler, IHttpClientFactory
 {
     private static readonly FeedSource Wire = new()
     {
+        Policy = SourcePolicy.ReviewDoubtful,
         Id = "wire",
         Name = "Wire",
         Address = "http://wire.example/",

@@ -65,13 +65,14 @@ internal sealed class PollingServices : IDisposable
                 null!
             )
         );
+        var changes = new ChangeLog(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema));
         var intake = new ArticleIntake(
             outbox,
             Acceptances,
             Reviews,
-            new(new SqliteDocumentCollection<ChangeLog.Entry>(file.Sqlite, ChangeLog.Schema)),
+            changes,
             finder,
-            new(storage, Acceptances, outbox),
+            new(storage, Acceptances, outbox, time),
             new(null!, null!, null!),
             new(Acceptances, Reviews, null!, time),
             time
@@ -108,6 +109,18 @@ internal sealed class PollingServices : IDisposable
             new Discovery(fetcher, Queue, this.options, time),
             Poller,
             CreateWorker(),
+            new ReviewDesk(
+                Reviews,
+                outbox,
+                changes,
+                null!,
+                null!,
+                null!,
+                null!,
+                null!,
+                time,
+                NullLogger<ReviewDesk>.Instance
+            ),
             time
         );
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Sources;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Search.Queries;
@@ -113,6 +114,7 @@ public sealed class ShortItemTests : HttpMessageHandler, IHttpClientFactory
     {
         var source = new FeedSource
         {
+            Policy = SourcePolicy.ReviewDoubtful,
             Id = "paper",
             Name = "Paper",
             Address = Address,

@@ -17,11 +17,11 @@ public sealed class SourcePolicySettingsTests : IDisposable
     [Theory]
     [InlineData(null, null, "review-all", "dpa")]
     [InlineData("explicit-only", null, "explicit-only", "dpa")]
-    [InlineData("", "", "review-doubtful", null)]
+    [InlineData("", "", null, null)]
     public async Task A_change_keeps_the_policy_and_profile_that_it_leaves_out(
         string? policy,
         string? profile,
-        string expectedPolicy,
+        string? expectedPolicy,
         string? expectedProfile
     )
     {

@@ -18,7 +18,10 @@ public sealed class ImportSenderTests : IDisposable
     public async Task Items_in_review_and_rejected_ones_are_counted_apart_and_are_no_failures()
     {
         await using var site = await IngestionFixture.StartAsync();
-        using var client = site.CreateClient();
+        using var admin = site.CreateClient();
+        string[] scopes = ["read", "write"];
+        using var created = await admin.PostAsJsonAsync("/api/keys", new { scopes, policy = "review-doubtful" });
+        using var client = site.CreateClient((string?)(await created.Content.ReadFromJsonAsync<JsonNode>())!["key"]);
         string[] files = [WriteWire("clear", ""), WriteWire("held", "Hold until Friday")];
         Assert.Empty(await ImportAsync(client, files[0]));
         Assert.Equal(

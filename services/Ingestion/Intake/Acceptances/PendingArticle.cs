@@ -14,6 +14,12 @@ internal sealed record PendingArticle(
     /// <summary>The reasons to ask a person before it is published, one sentence each.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
 
+    /// <summary>Says what its wait means for the embargo of the stored version; null if nothing.</summary>
+    public string? HoldNotice { get; init; }
+
+    /// <inheritdoc cref="Formats.Articles.ArticleDraft.SuggestedTime"/>
+    public DateTimeOffset? SuggestedTime { get; init; }
+
     /// <summary>Content that was removed or changed, one sentence each.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 
@@ -32,6 +38,9 @@ internal sealed record PendingArticle(
     /// <summary>Whether an editor has published it in the newsroom.</summary>
     [JsonIgnore]
     public bool IsFromPerson { get; init; }
+
+    /// <summary>The doubts and their effect, as people are told.</summary>
+    public IReadOnlyList<string> ListReasons() => HoldNotice is null ? Doubts : [.. Doubts, HoldNotice];
 
     /// <summary>The origin as Storage gets it.</summary>
     public CopyOrigin? CompleteOrigin() =>

@@ -18,7 +18,7 @@ internal sealed record AcceptedArticle(string Id, string Page, string Receipts)
     /// </summary>
     public IReadOnlyList<string>? Cleared { get; init; }
 
-    /// <summary>Fields of the request that an article does not have, such as a misspelt one; the first 20.</summary>
+    /// <summary>The read-only fields of a stored article that was sent back; absent if there were none.</summary>
     public IReadOnlyList<string>? Ignored { get; init; }
 
     /// <summary>

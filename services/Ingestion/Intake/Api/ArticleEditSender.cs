@@ -110,7 +110,6 @@ internal sealed class ArticleEditSender(
                 if (whole is not null)
                     state = state with
                     {
-                        Ignored = ArticleStatement.FindIgnored(whole),
                         Notices = ChangeNotice.Append(
                             state.Notices,
                             ArticleNormalizer.DescribeExcessMedia(whole.ToDraft())

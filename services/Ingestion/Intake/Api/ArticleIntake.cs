@@ -4,6 +4,7 @@ using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -69,9 +70,10 @@ internal sealed class ArticleIntake(
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation };
         var known = (await ListAsync(articles, cancellation)).ToDictionary(item => item.Id);
         articles = await Task.WhenAll(
-            articles.Select(pending =>
-                CheckRestrictionAsync(KeepRestriction(pending, known.GetValueOrDefault(pending.Article.Id)))
-            )
+            articles
+                .Select(pending => KeepHold(pending, known.GetValueOrDefault(pending.Article.Id)))
+                .Select(pending => KeepRestriction(pending, known.GetValueOrDefault(pending.Article.Id)))
+                .Select(CheckRestrictionAsync)
         );
         articles = await translations.HoldAsync(articles, cancellation);
         var clear = articles
@@ -109,6 +111,9 @@ internal sealed class ArticleIntake(
             )
             .ToDictionary(item => item.Id);
     }
+
+    private PendingArticle KeepHold(PendingArticle pending, ReviewItem? known) =>
+        known is { HoldsLaterVersions: true } ? EarlierHold.Keep(pending, known.Pending, time.Now()) : pending;
 
     // Storage keeps a restriction or an original that an update leaves out, but it has never seen an item in review.
     private static PendingArticle KeepRestriction(PendingArticle pending, ReviewItem? known)
@@ -215,7 +220,7 @@ internal sealed class ArticleIntake(
     private static bool IsOlder(PendingArticle pending, ReviewItem known) =>
         pending.Article.Updated < known.Pending!.Article.Updated && !pending.IsUndated && !known.Pending.IsUndated;
 
-    // A kill, or a version without doubts that is not older, settles the question. The item stays for the record.
+    // A kill, or a version that lifts the hold and is not older, settles the question. The item stays for the record.
     private ReviewItem Supersede(ReviewItem item, Article? article) =>
         article is not null
         && item is { Pending: not null, IsSuperseded: false }
@@ -228,11 +233,12 @@ internal sealed class ArticleIntake(
             {
                 State = ReviewItem.Rejected,
                 IsSuperseded = true,
+                IsWithdrawn = article.Status == ArticleStatus.Withdrawn ? true : null,
                 Since = time.Now(),
                 Decision =
                     article.Status == ArticleStatus.Withdrawn
                         ? "Its source has withdrawn it."
-                        : "A version without doubts has replaced it.",
+                        : "A version that lifts its hold has replaced it.",
             }
             : item;
 

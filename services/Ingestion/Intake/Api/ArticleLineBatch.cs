@@ -1,6 +1,8 @@
+using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 
 namespace Broadsheet.Ingestion.Intake.Api;
@@ -13,7 +15,8 @@ internal sealed class ArticleLineBatch(
     ArticleIntake intake,
     IAcceptanceStore store,
     ArticlePreviewer previewer,
-    SiteOptions site
+    SiteOptions site,
+    TimeProvider time
 )
 {
     // Articles that are stored together.
@@ -81,7 +84,7 @@ internal sealed class ArticleLineBatch(
             else
             {
                 // The last of several lines with the same article counts.
-                fresh[id] = incoming.AddChanges(report);
+                fresh[id] = EarlierHold.Keep(incoming.AddChanges(report), fresh.GetValueOrDefault(id), time.Now());
                 results.Add(
                     accepted with
                     {

@@ -64,17 +64,18 @@ internal static class ArticleLinesApi
     {
         var cancellation = request.HttpContext.RequestAborted;
         // Each line is another article, so a version of one means nothing.
-        string[] conditions = ["If-Match", "If-None-Match"];
-        var unused = Array.FindAll(conditions, request.Headers.ContainsKey);
-        if (UnknownFields.NoteInHeader(request.HttpContext, unused) is { } ignored)
-            return ignored.ToHttpResult();
+        if (request.Headers.IfMatch.Count + request.Headers.IfNoneMatch.Count > 0)
+            return EntityVersion
+                .DescribeUnevaluated(request.Headers.IfMatch.Count > 0 ? HeaderNames.IfMatch : HeaderNames.IfNoneMatch)
+                .ToHttpResult();
         var by = RequestActor.GetName(request);
         var answers = new List<ArticleLineResult>();
         var batch = new ArticleLineBatch(
             intake,
             store,
             request.HttpContext.RequestServices.GetRequiredService<ArticlePreviewer>(),
-            site.Value
+            site.Value,
+            time
         );
         var (number, overruns) = (0, 0);
         try
@@ -94,7 +95,8 @@ internal static class ArticleLinesApi
                     answers.Add(Refuse(number, TooSlow));
                     break;
                 }
-                var parsed = line is null ? LineTooLong : Parse(request, line, site.Value.TimeZone);
+                var ignored = new List<string>();
+                var parsed = line is null ? LineTooLong : Parse(request, line, site.Value.TimeZone, ignored);
                 var article = parsed.Then(sent =>
                     PendingArticleFactory.Create(
                         sent,
@@ -110,7 +112,7 @@ internal static class ArticleLinesApi
                     await batch.AddAsync(
                         number,
                         article.Value.LimitTo(RequestActor.GetSections(request)).MarkImport(request),
-                        ArticleStatement.FindIgnored(parsed.Value!),
+                        ignored is [] ? null : ignored,
                         cancellation
                     );
                 else
@@ -133,16 +135,17 @@ internal static class ArticleLinesApi
             : new Problem("The body is empty. Send an article as one line of JSON each.").ToHttpResult();
     }
 
-    // Finding the unknown fields at every depth means reading a line twice, which a bulk import should not pay for.
-    private static Result<ArticleRequest> Parse(HttpRequest request, byte[] line, string? timeZone)
+    private static Result<ArticleRequest> Parse(
+        HttpRequest request,
+        byte[] line,
+        string? timeZone,
+        List<string> ignored
+    )
     {
-        if (!UnknownFields.IsStrict(request))
-            return ArticleRequest.Parse(line, timeZone);
-        return ArticleStatement
-            .Parse(line, timeZone)
-            .Then<ArticleRequest>(sent =>
-                UnknownFields.RejectIfStrict(request, ArticleStatement.ListUnused(sent)) ?? Result.Success(sent)
-            );
+        var parsed = ArticleRequest.Parse(line, timeZone, ignored);
+        if (!parsed.Ok || !UnknownFields.IsStrict(request))
+            return parsed;
+        return UnknownFields.RejectIfStrict(request, [.. ignored, .. ArticleStatement.ListCut(parsed.Value)]) ?? parsed;
     }
 
     private static ArticleLineResult Refuse(int line, Problem problem) =>

@@ -7,7 +7,6 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Site;
-using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using Broadsheet.Text.Html;
 
@@ -68,19 +67,19 @@ internal static class ArticlePatch
         // GET gives the time of the last change, which Storage sets.
         var named = patch.Select(member => member.Key).Where(name => name != "updated").ToList();
         if (named.Find(name => !Members.ContainsKey(name)) is { } unknown)
-            return new Problem(
-                $"{unknown}: this member cannot be changed. Give some of: {string.Join(", ", Members.Keys)}."
-            );
+            return RequestFields.DescribeUnknown("", unknown, Members.Keys, "field to change");
         var before = ToJson(ArticleDocument.FromArticle(current));
         var document = before.DeepClone().AsObject();
         Merge(document, patch);
-        document["updated"] = before["updated"]?.DeepClone();
         return ArticleRequest
-            .ParseStrictly(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options), site.TimeZone)
+            .Parse(JsonSerializer.SerializeToUtf8Bytes(document, JsonDefaults.Options), site.TimeZone)
             .Then(sent =>
                 CreateEdit(
                     current,
-                    sent,
+                    sent with
+                    {
+                        Updated = current.Updated,
+                    },
                     // A value that is sent back as it was read is not cleaned again.
                     named.FindAll(name => !JsonNode.DeepEquals(before[name], document[name])),
                     ArticleNotes.Replace(current, sent.Notes, now),
@@ -111,28 +110,24 @@ internal static class ArticlePatch
                     + "Leave this field out to show the text to everybody."
             );
         sent = sent with { RestrictedTo = ChooseRestriction(current, sent, changes) };
-        // An edit cannot wait in review, so an unreadable time rejects it.
-        var doubts = (sent with { RestrictedTo = [] }).ToDraft().ListOpenDoubts(now);
-        if (doubts is [var doubt, ..])
-            return new Problem($"{doubt} Give it like 2030-01-31T09:00:00Z.");
-
         // A coming date is an embargo, as in POST. An article that was read and sent back only repeats the date that
         // its embargo gave it.
         var isDateAsRead = (sent.FirstPublished, sent.Updated) == (current.FirstPublished, current.Updated);
         if (sent.Embargo is null && !isDateAsRead && ArticleNormalizer.IsComing(sent.FirstPublished, now))
             sent = sent with { Embargo = sent.FirstPublished, FirstPublished = null };
+        var omitsEmbargo = sent is { Embargo: null, LiftsEmbargo: false };
         sent = sent with
         {
+            Embargo = omitsEmbargo ? current.Embargo : sent.Embargo,
             FirstPublished = sent.FirstPublished ?? current.FirstPublished,
             FormerUrls = sent.FormerUrls ?? current.FormerUrls,
             TranslationOf = sent.TranslationOf ?? current.TranslationOf,
             Alert = sent.Alert ?? current.Alert,
-            Unknown = null,
         };
         var (before, after) = (ToJson(ArticleDocument.FromArticle(current)), ToJson(sent));
         var fields = Members.Keys.Where(name => !JsonNode.DeepEquals(before[name], after[name])).ToList();
         return CreateEdit(current, sent, fields, ArticleNotes.Add(current, sent.Notes, now), site, now, changes)
-            .Then<ArticleEdit>(edit => edit with { IsWhole = true });
+            .Then<ArticleEdit>(edit => edit with { IsWhole = true, OmitsEmbargo = omitsEmbargo ? true : null });
     }
 
     private static IReadOnlyList<string>? ChooseRestriction(Article current, ArticleRequest sent, List<string>? changes)
@@ -165,12 +160,6 @@ internal static class ArticlePatch
                 Fields = fields,
                 Article = current with { Status = ArticleStatus.Withdrawn },
             };
-        if (isPatch && fields.Contains("slug") && PlainText.ToLine(sent.Slug) is { } words && Slug.Create(words) is "")
-            return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.")
-                .WithCode("article.slug")
-                .At("slug");
-        if (isPatch && ArticleMetadata.ListFaults(sent.ToDraft()).FirstOrDefault() is ({ } field, var remedy))
-            return new Problem($"{field}: the value cannot be used. {remedy}");
         if (isPatch && fields.Contains("unpublishAt") && sent.UnpublishAt <= now)
             return new Problem("unpublishAt: this time has passed. Give a later one, or set status to Withdrawn.")
                 .WithCode("article.expiryPassed")

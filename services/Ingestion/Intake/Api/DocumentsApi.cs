@@ -7,6 +7,7 @@ using Broadsheet.Formats.Archives;
 using Broadsheet.Formats.Text;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Ingestion.Intake.Articles;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -108,7 +109,7 @@ internal static class DocumentsApi
         if (RejectDropped(request, pending.Value.Dropped) is { } incomplete)
             return incomplete.ToHttpResult();
         var articles = PendingDocument
-            .ApplyOrders(pending.Value.Articles)
+            .ApplyOrders(EarlierHold.KeepAll(pending.Value.Articles, time.Now()))
             .Select(article => article.MarkImport(request));
         var reviews = await intake.AcceptAsync([.. articles], cancellation);
         var notices = await deliveries.CheckAsync([pending.Value], reviews, cancellation);

@@ -13,6 +13,8 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
 {
     private const int MaxPlanId = 64;
 
+    private static readonly string[] TextFields = ["note", "time", "replaces"];
+
     // A patch with the same member twice is ambiguous.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
 
@@ -37,6 +39,11 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
         }
         if (content is not JsonObject patch)
             return new Problem("Send a JSON object with the members to change.");
+        if (
+            Array.Find(TextFields, name => patch[name]?.GetValueKind() is not (null or JsonValueKind.String)) is
+            { } other
+        )
+            return new Problem($"{other}: give a text in quotes.").At(other);
         var (note, time) = (patch["note"]?.ToString(), patch["time"]?.ToString());
         if (patch["mergesPlans"]?.GetValueKind() is not (null or JsonValueKind.True or JsonValueKind.False))
             return new Problem("mergesPlans: give true or false.");

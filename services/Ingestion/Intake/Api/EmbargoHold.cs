@@ -10,7 +10,7 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// Keeps an article under embargo while its update waits for review. The update may extend the embargo, and the stored
 /// version must not appear at the old time meanwhile.
 /// </summary>
-internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore acceptances, Outbox outbox)
+internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore acceptances, Outbox outbox, TimeProvider time)
 {
     /// <summary>The end of an embargo that only a decision ends.</summary>
     public static readonly DateTimeOffset UntilDecided = new(2200, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -28,8 +28,10 @@ internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore accept
         var state = await storage.FindSettledStateAsync(update.Article.Id, cancellation).OrNullIfMissingAsync();
         if (state is null || FindEmbargo(state, update) is not { } end)
             return (update, null);
+        if (end != UntilDecided)
+            update = EarlierHold.KeepEmbargo(update, end, time.Now());
         // An embargo field is explicit, so it counts without a person.
-        var isTimed = update is { Doubts: [PublicationPolicy.ReviewAllReason], Article.Embargo: not null };
+        var isTimed = update.Article.Embargo is not null && update.Doubts.All(PolicyHold.IsReason);
         var until = isTimed ? update.Article.Embargo!.Value : UntilDecided;
         if (until > end)
             await SendAsync(state.Article, update, until, cancellation);
@@ -37,7 +39,7 @@ internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore accept
             : isTimed ? (until == end ? update : Say($"Its earlier version now appears at {until:u}."), end)
             : (Say("Its earlier version stays under embargo until this one is released or rejected."), end);
 
-        PendingArticle Say(string sentence) => update with { Doubts = [.. update.Doubts, sentence] };
+        PendingArticle Say(string sentence) => update with { HoldNotice = sentence };
     }
 
     /// <summary>Gives the stored version its embargo back, because its update is rejected.</summary>
@@ -75,6 +77,7 @@ internal sealed class EmbargoHold(StorageClient storage, IAcceptanceStore accept
             Embargo = until,
         };
         var fingerprint = (await acceptances.FindAsync(stored.Id, cancellation))?.Fingerprint;
-        await outbox.AcceptAsync([new PendingArticle(copy, fingerprint, update.Rank, update.Origin)], cancellation);
+        var origin = update.Origin is null ? null : update.Origin with { IsEmbargoKept = null };
+        await outbox.AcceptAsync([new PendingArticle(copy, fingerprint, update.Rank, origin)], cancellation);
     }
 }

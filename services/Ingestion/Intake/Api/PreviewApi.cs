@@ -63,15 +63,13 @@ internal sealed class PreviewApi(
             : await PreviewNewAsync(sent.Value, cancellation);
         if (!preview.Ok)
             return preview.Problem.ToHttpResult();
-        var ignored = ArticleStatement.FindIgnored(sent.Value);
         return TypedResults.Ok(
             preview.Value with
             {
                 Notice = ChangeReport.JoinNotices(
                     preview.Value.Notice,
                     PictureAttacher.LacksCopies(preview.Value.Article) ? NotFetched : null,
-                    ArticleNormalizer.DescribeExcessMedia(sent.Value.ToDraft()),
-                    ignored is null ? null : $"Unknown fields are ignored: {string.Join(", ", ignored)}."
+                    ArticleNormalizer.DescribeExcessMedia(sent.Value.ToDraft())
                 ),
             }
         );

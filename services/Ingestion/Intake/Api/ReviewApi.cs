@@ -7,7 +7,6 @@ using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Site;
 using Broadsheet.Site.Terms;
 using Broadsheet.Stores;
-using Broadsheet.Text;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -119,7 +118,7 @@ internal static class ReviewApi
                     0
                 )
                 {
-                    Reasons = item.Pending.Doubts,
+                    Reasons = item.Pending.ListReasons(),
                     Candidates = item.Candidates?.Select(candidate => candidate.Id).ToList(),
                 }.AddDetails(article)
             );
@@ -193,14 +192,9 @@ internal static class ReviewApi
 
     private static async Task<Result<ReviewRequest>> ReadAsync(HttpRequest request) =>
         (await RequestBody.ReadOptionalJsonAsync<ReviewRequest>(request)).Then<ReviewRequest>(decision =>
-            (decision.Unknown?.Keys.FirstOrDefault() ?? request.Query.Keys.FirstOrDefault()) is { } unknown
-                ? new Problem(
-                    $"{PlainText.Truncate(unknown, 40)}: a decision has only time, reason, note, changes and tag, "
-                        + "in a JSON body. Nothing was changed."
-                )
-                : decision with
-                {
-                    Reason = decision.Reason ?? decision.Note,
-                }
+            decision with
+            {
+                Reason = decision.Reason ?? decision.Note,
+            }
         );
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Broadsheet.Contracts;
 using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
@@ -110,6 +111,7 @@ internal sealed partial class ReviewDesk(
         var found = Check(await reviews.FindAsync(id, cancellation), id, request, sections);
         if (found is not { Ok: true, Value: { Pending: { } sent } item })
             return found.Problem!;
+        sent = EarlierHold.KeepEmbargo(sent, item.PostponedFrom, now);
         var edited = editor.Apply(await translations.InheritAsync(sent, cancellation), request.Changes);
         if (edited.Value is not { } pending)
             return edited.Problem!;
@@ -123,6 +125,8 @@ internal sealed partial class ReviewDesk(
                 By = by,
                 Note = PlainText.ToLine(request.Reason, MaxReason) ?? origin.Note ?? "Released from review.",
                 IsReleased = true,
+                // Storage may hold the stored version until this decision.
+                LiftsEmbargo = item.PostponedFrom is null ? origin.LiftsEmbargo : true,
                 SourceEmbargo = sent.Article.Embargo,
             },
         };
@@ -130,26 +134,8 @@ internal sealed partial class ReviewDesk(
         if (report.Refusal is { } refusal)
             return refusal;
         pending = pending.AddChanges(report);
-        if (await ChangeAsync(item, known => known with { IsReleasing = true }, cancellation) is { } conflict)
+        if (await SendAsync(item, pending, by, at, cancellation) is { } conflict)
             return conflict;
-        // From here on the release must finish, even if the client goes away.
-        await outbox.AcceptAsync([pending], CancellationToken.None);
-        await changes.AddAsync(id, pending.Fingerprint, pending.Changes, CancellationToken.None);
-        var released = new ReviewItem
-        {
-            Id = id,
-            Tag = item.Tag,
-            State = ReviewItem.Released,
-            Since = now,
-            ReleaseAt = at,
-            Decision = by,
-        };
-        await reviews.ChangeAsync(
-            id,
-            known => known.Tag == item.Tag ? released : known with { ReleaseAt = at },
-            CancellationToken.None
-        );
-        Log.Decided(logger, by, ReviewItem.Released, id);
         List<ChangeNotice> notices = [.. report.Notices ?? []];
         if (pending.Article.Embargo is { } end && end > now)
             notices.Insert(
@@ -157,6 +143,60 @@ internal sealed partial class ReviewDesk(
                 new ChangeNotice($"It appears at {end:u}.").WithCode(ChangeNotice.Embargoed, ("time", $"{end:O}"))
             );
         return report with { Notices = ChangeNotice.Append(notices, pending.Changes.Except(sent.Changes)) };
+    }
+
+    /// <summary>
+    /// Releases the items that wait only because their sources had no policy, and returns their number. They count as
+    /// published by their source, so they get no social posts that are meant for the desk's choices.
+    /// </summary>
+    public async Task<int> ReleaseFromSourcesAsync(IReadOnlySet<string> sourceIds)
+    {
+        var count = 0;
+        string? after = null;
+        while (await ListAsync(ReviewItem.Waiting, after, ScanSize, IsWanted, default) is { Value: [_, ..] page })
+        {
+            var conflicts = await Task.WhenAll(
+                page.Select(item => SendAsync(item, item.Pending!, "the source's policy", null, default))
+            );
+            count += conflicts.Count(conflict => conflict is null);
+            after = GetCursor(page[^1]);
+        }
+        return count;
+
+        bool IsWanted(ReviewItem item) =>
+            item.Pending is { Doubts: [PolicyHold.SourceWithoutPolicy], Article.Source.Id: { } id }
+            && sourceIds.Contains(id);
+    }
+
+    private async Task<Problem?> SendAsync(
+        ReviewItem item,
+        PendingArticle pending,
+        string by,
+        DateTimeOffset? at,
+        CancellationToken cancellation
+    )
+    {
+        if (await ChangeAsync(item, known => known with { IsReleasing = true }, cancellation) is { } conflict)
+            return conflict;
+        // From here on the release must finish, even if the client goes away.
+        await outbox.AcceptAsync([pending], CancellationToken.None);
+        await changes.AddAsync(item.Id, pending.Fingerprint, pending.Changes, CancellationToken.None);
+        var released = new ReviewItem
+        {
+            Id = item.Id,
+            Tag = item.Tag,
+            State = ReviewItem.Released,
+            Since = time.Now(),
+            ReleaseAt = at,
+            Decision = by,
+        };
+        await reviews.ChangeAsync(
+            item.Id,
+            known => known.Tag == item.Tag ? released : known with { ReleaseAt = at },
+            CancellationToken.None
+        );
+        Log.Decided(logger, by, ReviewItem.Released, item.Id);
+        return null;
     }
 
     /// <summary>Rejects an item. A live version of its article stays as it is. Null on success.</summary>

@@ -11,6 +11,12 @@ namespace Broadsheet.Ingestion.Intake.Api;
 /// <param name="Reasons">The reasons for the review, one sentence each.</param>
 internal sealed record ReviewReport(string State, string Tag, DateTimeOffset Since, IReadOnlyList<string> Reasons)
 {
+    /// <summary>
+    /// The site's reading of a notice or a date that does not state a release time for certain. It schedules nothing;
+    /// send it as the <c>time</c> of the release if it is right.
+    /// </summary>
+    public DateTimeOffset? SuggestedTime { get; init; }
+
     /// <summary>Notes to editors that came with it.</summary>
     public IReadOnlyList<string>? EditorNotes { get; init; }
 
@@ -33,8 +39,9 @@ internal sealed record ReviewReport(string State, string Tag, DateTimeOffset Sin
     public static ReviewReport? Create(ReviewItem? item) =>
         item?.Pending is not { } pending
             ? null
-            : new(item.State, item.Tag, item.Since, pending.Doubts)
+            : new(item.State, item.Tag, item.Since, pending.ListReasons())
             {
+                SuggestedTime = pending.SuggestedTime,
                 EditorNotes = pending.EditorNotes is [] ? null : pending.EditorNotes,
                 Candidates = item.Candidates,
                 Decision = item.Decision,
@@ -44,6 +51,7 @@ internal sealed record ReviewReport(string State, string Tag, DateTimeOffset Sin
     public static string Describe(ReviewItem item) =>
         item.State == ReviewItem.Rejected
             ? $"It was rejected in review and is not published. {item.Decision}"
-            : $"It is not published, and waits for review. {string.Join(' ', item.Pending!.Doubts)}"
+            : $"It is not published, and waits for review. {string.Join(' ', item.Pending!.ListReasons())}"
+                + " An editor decides on it in the wire inbox."
                 + KillCandidate.Describe(item.Candidates);
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 
 namespace Broadsheet.Ingestion.Intake.Api;
 
@@ -20,8 +19,4 @@ internal sealed record ReviewRequest
 
     /// <summary>The <c>review.tag</c> that was read. The response is 412 if another version has come since.</summary>
     public string? Tag { get; init; }
-
-    /// <summary>Other fields. They are rejected, because a misspelt time would publish the item at once.</summary>
-    [JsonExtensionData]
-    public Dictionary<string, JsonElement>? Unknown { get; init; }
 }

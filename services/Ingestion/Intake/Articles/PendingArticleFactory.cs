@@ -43,15 +43,14 @@ internal static class PendingArticleFactory
                     {
                         Notes = ArticleNotes.Clean(sent.Notes, [], pending.Article.Language, now),
                     },
-                    IsRestrictionImplied = ImpliedRestriction.Find(sent) is not null,
-                    Origin = new CopyOrigin
+                    IsRestrictionImplied = draft.IsRestrictionImplied == true,
+                    Origin = (DescribeStatements(draft) ?? new()) with
                     {
                         By = by,
                         Note = sent.Note,
                         // An article without a source is the site's own, and GET names the site as its source.
                         IsDesk = string.IsNullOrWhiteSpace(sent.Source?.Name) || site.IsOwnName(sent.Source.Name),
                         IsUndated = sent.Updated is null,
-                        IsRestrictionImplied = draft.IsRestrictionImplied,
                     },
                 }
             );
@@ -90,12 +89,13 @@ internal static class PendingArticleFactory
             .ToArticle(draft, defaults, now, changes)
             .Then<PendingArticle>(article => new PendingArticle(
                 article,
-                Fingerprint.Compute(article, isUndated, priority),
-                Origin: AgencyOrder.FindOrigin(draft)
-                    ?? (draft.IsRestrictionImplied == true ? new() { IsRestrictionImplied = true } : null)
+                // Lifting an embargo is a change, even with the same text.
+                Fingerprint.Compute(article, isUndated, priority) + (draft.LiftsEmbargo ? " no embargo" : ""),
+                Origin: AgencyOrder.FindOrigin(draft) ?? DescribeStatements(draft)
             )
             {
-                Doubts = [.. draft.ListOpenDoubts(now).Distinct().Take(MaxSentences)],
+                Doubts = [.. draft.Doubts.Distinct().Take(MaxSentences)],
+                SuggestedTime = draft.SuggestedTime > now ? draft.SuggestedTime : null,
                 Changes =
                 [
                     .. changes.Distinct().Take(MaxSentences),
@@ -106,4 +106,13 @@ internal static class PendingArticleFactory
                 IsUndated = isUndated,
             });
     }
+
+    private static CopyOrigin? DescribeStatements(ArticleDraft draft) =>
+        draft is { IsRestrictionImplied: not true, LiftsEmbargo: false }
+            ? null
+            : new()
+            {
+                IsRestrictionImplied = draft.IsRestrictionImplied,
+                LiftsEmbargo = draft.LiftsEmbargo ? true : null,
+            };
 }

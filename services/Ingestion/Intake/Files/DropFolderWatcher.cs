@@ -6,6 +6,7 @@ using Broadsheet.Ingestion.Intake.Acceptances;
 using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.Review;
+using Broadsheet.Ingestion.Policy;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 
@@ -151,7 +152,8 @@ internal sealed partial class DropFolderWatcher(
                 }
         }
         // If two files have the same article, the file with the later name counts. A repeated order acts again.
-        foreach (var incoming in PendingDocument.ApplyOrders(accepted.SelectMany(file => file.Content.Articles)))
+        var versions = EarlierHold.KeepAll(accepted.SelectMany(file => file.Content.Articles), time.Now());
+        foreach (var incoming in PendingDocument.ApplyOrders(versions))
             if (
                 incoming.Article.Status == ArticleStatus.Withdrawn
                 || incoming.Doubts.Count > 0

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Broadsheet.Clients.Newsroom;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
@@ -10,7 +11,6 @@ using Broadsheet.Ingestion.Intake.Articles;
 using Broadsheet.Ingestion.Intake.LivePosts;
 using Broadsheet.Publication.Fronts;
 using Broadsheet.Site;
-using Broadsheet.Text.Json;
 using Microsoft.Extensions.Options;
 
 namespace Broadsheet.Ingestion.Intake.Files;
@@ -87,14 +87,17 @@ internal sealed partial class SampleLoader(
         foreach (var path in Directory.EnumerateFiles(folder, "*.json").Order(StringComparer.Ordinal))
         {
             var content = await File.ReadAllBytesAsync(path, stopping);
-            var request = JsonInput.Parse<ArticleRequest>(content);
-            if (request.Ok)
+            try
             {
-                requests.Add(request.Value);
-                extras[request.Value] = JsonInput.Parse<SampleExtras>(content).Value;
+                // A sample is an article and its extras in one object, so each type passes over the other's fields.
+                var request = JsonSerializer.Deserialize<ArticleRequest>(content, JsonDefaults.Options)!;
+                extras[request] = JsonSerializer.Deserialize<SampleExtras>(content, JsonDefaults.Options);
+                requests.Add(request);
             }
-            else
-                Log.Refused(logger, path, request.Problem.Detail);
+            catch (JsonException exception)
+            {
+                Log.Refused(logger, path, exception.Message);
+            }
         }
         // The samples' times are moved, so that the newest one is from now.
         var age = began - NewestAge - requests.Max(GetTime);

@@ -1,10 +1,12 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Ingestion.Intake.LivePosts;
 
 /// <summary>A post of a live blog as a client sends it. A change names only the fields that it changes.</summary>
+[SentBack(typeof(LivePost))]
 internal sealed record LivePostRequest
 {
     /// <summary>The client's identifier of the post. Sending the same guid again changes the post.</summary>

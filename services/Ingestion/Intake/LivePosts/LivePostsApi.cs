@@ -104,10 +104,6 @@ internal static class LivePostsApi
         LivePostSender sender
     )
     {
-        if (ImpliedRestriction.Find(UnknownFields.ListNoted(request.HttpContext)) is { } implied)
-            return new Problem(
-                $"{implied.Field}: every post of a live blog is public. Leave the field out to publish this one."
-            ).ToHttpResult();
         if (EntityVersion.Parse(request.Headers.IfMatch) is not { } expected)
             return EntityVersion.Unreadable.ToHttpResult();
         var stored = await sender.SendAsync(

@@ -54,6 +54,16 @@ internal sealed record ReviewItem : ExtensibleRecord, IDocument
     /// <summary>Whether its source has withdrawn or replaced it, so that it must not be released.</summary>
     public bool IsSuperseded { get; init; }
 
+    /// <summary>True if it is superseded by a withdrawal, which its source may take back.</summary>
+    public bool? IsWithdrawn { get; init; }
+
+    /// <summary>
+    /// Whether a later version that says nothing of a release must wait too. Rejecting a suspected kill says that the
+    /// article is fine, so its updates go on.
+    /// </summary>
+    internal bool HoldsLaterVersions =>
+        Pending is not null && (State == Waiting || (Candidates is null && (!IsSuperseded || IsWithdrawn == true)));
+
     /// <summary>True if it waits without a time limit, because it may be the only copy of an archive's post.</summary>
     public bool? IsKept { get; init; }
 

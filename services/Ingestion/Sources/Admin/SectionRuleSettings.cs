@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Formats.Articles;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Ingestion.Sources.Admin;
 

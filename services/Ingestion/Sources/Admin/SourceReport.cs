@@ -55,7 +55,10 @@ internal sealed record SourceReport
     /// </summary>
     public int? RetentionDays { get; init; }
 
-    /// <summary>Its review policy: <c>review-doubtful</c>, <c>review-all</c> or <c>explicit-only</c>.</summary>
+    /// <summary>
+    /// Its review policy: <c>explicit-only</c>, <c>review-doubtful</c> or <c>review-all</c>. Absent if nobody has
+    /// chosen one, so that all its items wait.
+    /// </summary>
     public string? Policy { get; init; }
 
     /// <summary>The agency whose conventions its items follow; absent if the format alone decides.</summary>
@@ -103,7 +106,7 @@ internal sealed record SourceReport
     /// <summary>Refused claims of this source to articles of other sources, the newest first.</summary>
     public IReadOnlyList<NoteReport> Conflicts { get; init; } = [];
 
-    /// <summary>Orders that took nothing off the site, and items that had expired, the newest first.</summary>
+    /// <summary>Items that went to review or had expired, and orders without effect, the newest first.</summary>
     public IReadOnlyList<NoteReport> Notices { get; init; } = [];
 
     /// <summary>Items of AP or dpa that were not taken in and are not tried again, the newest first.</summary>
@@ -153,7 +156,7 @@ internal sealed record SourceReport
             PollEveryMinutes = source.PollEvery is { } every ? (int)every.TotalMinutes : null,
             FullContent = source.FullContent,
             RetentionDays = source.RetentionDays,
-            Policy = source.Policy ?? SourcePolicy.ReviewDoubtful,
+            Policy = source.Policy,
             Profile = source.Profile,
             HasCredentials = source.Credentials is not null,
             PausedBy = paused,

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Contracts;
+using Broadsheet.Ingestion.Intake.Api;
 using Broadsheet.Ingestion.Sources.Polling;
 using Broadsheet.Ingestion.Sources.WebSub;
 using Broadsheet.Stores.Documents;
@@ -15,6 +16,7 @@ internal sealed class SourceService(
     Discovery discovery,
     FeedPoller feed,
     PollWorker worker,
+    ReviewDesk reviews,
     TimeProvider time
 )
 {
@@ -97,6 +99,8 @@ internal sealed class SourceService(
         var valid = settings.Checked();
         if (!valid.Ok)
             return valid.Problem;
+        if (settings.Policy is { Length: > 0 } policy)
+            await ChooseFirstPolicyAsync([id], policy, cancellation);
         // The validators of the last answer belong to the old settings. Without them, all items are read again.
         var dropsCredentials = false;
         var changed = await ChangeAsync(
@@ -112,6 +116,30 @@ internal sealed class SourceService(
             cancellation
         );
         return changed.Ok && dropsCredentials ? changed.Value with { Note = DroppedCredentials } : changed;
+    }
+
+    /// <summary>
+    /// Gives a policy to those of some sources that have none, and releases the items that waited only for that.
+    /// </summary>
+    /// <returns>The number of released items.</returns>
+    public async Task<int> ChooseFirstPolicyAsync(
+        IReadOnlyCollection<string> ids,
+        string policy,
+        CancellationToken cancellation
+    )
+    {
+        var chosen = (await sources.ListAsync(cancellation))
+            .Where(source => source.Policy is null && ids.Contains(source.Id))
+            .Select(source => source.Id)
+            .ToHashSet();
+        var publishes = policy != SourcePolicy.ReviewAll && chosen.Count > 0;
+        // After a crash in the middle, the sources must still ask for the choice.
+        var released = publishes ? await reviews.ReleaseFromSourcesAsync(chosen) : 0;
+        foreach (var id in chosen)
+            if (await sources.FindAsync(id, CancellationToken.None) is { } source)
+                await sources.ReplaceAsync(source with { Policy = policy }, CancellationToken.None);
+        // A poll may have brought more meanwhile.
+        return publishes ? released + await reviews.ReleaseFromSourcesAsync(chosen) : 0;
     }
 
     /// <summary>Sets the days for which a source's items are kept; null for ever.</summary>
@@ -153,16 +181,18 @@ internal sealed class SourceService(
     public async Task<string> ExportAsync(string title, CancellationToken cancellation) =>
         Opml.Write(title, await sources.ListAsync(cancellation), time.Now());
 
-    /// <summary>Adds the new sources of an OPML document.</summary>
-    public async Task<Result<ImportReport>> ImportAsync(byte[] document, CancellationToken cancellation)
+    /// <summary>Adds the new sources of an OPML document, all with one review policy or with none.</summary>
+    public async Task<Result<ImportReport>> ImportAsync(byte[] document, string? policy, CancellationToken cancellation)
     {
+        if (new SourcePolicy(policy).FindProblem() is { } unknown)
+            return unknown;
         var read = Opml.Read(document);
         if (!read.Ok)
             return read.Problem;
         var (added, known, refused) = (0, 0, new List<string>());
         foreach (var settings in read.Value)
         {
-            var source = await AddAsync(settings, cancellation);
+            var source = await AddAsync(settings with { Policy = policy }, cancellation);
             if (source.Ok)
                 added++;
             else if (source.Problem.Status == StatusCodes.Status409Conflict)

@@ -5,10 +5,12 @@ using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Ingestion.Sources.Agencies;
 using Broadsheet.Text;
+using Broadsheet.Text.Json;
 
 namespace Broadsheet.Ingestion.Sources.Admin;
 
 /// <summary>The settings of a source, as operators enter them.</summary>
+[SentBack(typeof(SourceReport))]
 internal sealed record SourceSettings
 {
     /// <summary>
@@ -58,8 +60,8 @@ internal sealed record SourceSettings
     public int? RetentionDays { get; init; }
 
     /// <summary>
-    /// Review policy: <c>review-doubtful</c> (default), <c>review-all</c> or <c>explicit-only</c>. If left out, it
-    /// stays the same.
+    /// Review policy: <c>explicit-only</c>, <c>review-doubtful</c> or <c>review-all</c>. If left out, it stays the
+    /// same. All items of a source without one wait; choosing its first policy releases those that it would publish.
     /// </summary>
     public string? Policy { get; init; }
 

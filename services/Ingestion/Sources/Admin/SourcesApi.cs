@@ -146,6 +146,9 @@ internal static class SourcesApi
                 "Feeds that are sources already stay as they are. The response counts the added and the known ones, "
                     + "and gives the reason for each that was rejected."
             )
+            .WithMetadata(
+                new ApiParameter("policy", "The review policy of the new sources. Without it, all their items wait.")
+            )
             .ProducesProblem(400)
             .ProducesProblem(413);
     }
@@ -155,7 +158,7 @@ internal static class SourcesApi
         SourceService sources
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request, isContent: false);
+        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
         var added = settings.Ok
             ? await sources.AddAsync(settings.Value, request.HttpContext.RequestAborted)
             : settings.Problem;
@@ -169,7 +172,7 @@ internal static class SourcesApi
         Discovery discovery
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request, isContent: false);
+        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
         return Answer(
             settings.Ok
                 ? await discovery.FindAsync(
@@ -187,7 +190,7 @@ internal static class SourcesApi
         SourceService sources
     )
     {
-        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request, isContent: false);
+        var settings = await RequestBody.ReadJsonAsync<SourceSettings>(request);
         return Answer(
             settings.Ok
                 ? await sources.ChangeAsync(id, settings.Value, request.HttpContext.RequestAborted)
@@ -217,13 +220,14 @@ internal static class SourcesApi
 
     private static async Task<Results<Ok<ImportReport>, ProblemHttpResult>> ImportAsync(
         HttpRequest request,
+        string? policy,
         SourceService sources
     )
     {
         var document = await RequestBody.ReadBytesAsync(request);
         return Answer(
             document.Ok
-                ? await sources.ImportAsync(document.Value, request.HttpContext.RequestAborted)
+                ? await sources.ImportAsync(document.Value, policy, request.HttpContext.RequestAborted)
                 : document.Problem
         );
     }

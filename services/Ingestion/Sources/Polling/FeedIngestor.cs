@@ -71,7 +71,8 @@ internal sealed class FeedIngestor(
             };
 
         var (identified, known) = ItemMatcher.Identify(found, source.State.KnownItems);
-        var (changed, fresh) = await FindChangesAsync(source, KeepNewestVersions(identified, dropped), cancellation);
+        var newest = KeepNewestVersions(identified, dropped);
+        var (changed, fresh) = await FindChangesAsync(source, newest, identified, cancellation);
         // On a full disk the backlog does not shrink, and must not hide a kill.
         var killsFirst = changed.OrderBy(item => item.Incoming.Article.Status != ArticleStatus.Withdrawn);
         var due = TakeForOnePoll([.. killsFirst], source.FullContent);
@@ -115,10 +116,12 @@ internal sealed class FeedIngestor(
     private async Task<(List<PendingItem> Changed, int New)> FindChangesAsync(
         FeedSource source,
         List<FeedItem> items,
+        IReadOnlyList<FeedItem> allVersions,
         CancellationToken cancellation
     )
     {
         var (changed, fresh) = (new List<PendingItem>(), 0);
+        var versions = allVersions.Reverse().ToLookup(version => version.Article.Id);
         foreach (var item in items)
         {
             // Matching may have given the article the id of an earlier item.
@@ -132,7 +135,10 @@ internal sealed class FeedIngestor(
             if (isRepeat == true)
                 continue;
             fresh += isRepeat is null ? 1 : 0;
-            changed.Add(new PendingItem(pending, item));
+            var older = versions[item.Article.Id]
+                .Where(version => version != item)
+                .Select(version => version.Pending! with { Article = version.Article });
+            changed.Add(new PendingItem(EarlierHold.KeepAll([.. older, pending], time.Now())[^1], item));
         }
         return (changed, fresh);
     }
@@ -156,7 +162,8 @@ internal sealed class FeedIngestor(
                 dropped.Add($"{feed.Items.Count - read} items were not read: {reading.Overrun!.Detail}");
                 break;
             }
-            var draft = WithBelievableDates(ItemMatcher.KeepKnownDates(item, knownByDate), now);
+            var dated = FutureDateRule.Apply(ItemMatcher.KeepKnownDates(item, knownByDate), now);
+            var draft = WithBelievableDates(dated, now);
             if (SectionRule.FindSection(source.SectionRules, item, defaults.Address!) is { } section)
                 draft = draft with { Section = section };
             // A withdrawal needs none.
@@ -329,6 +336,7 @@ internal sealed class FeedIngestor(
                             Embargo = new[] { incoming.Article.Embargo, article.Value.Article.Embargo }.Max(),
                         },
                         Doubts = [.. incoming.Doubts.Union(article.Value.Doubts)],
+                        SuggestedTime = incoming.SuggestedTime ?? article.Value.SuggestedTime,
                         Changes = [.. incoming.Changes.Union(article.Value.Changes)],
                     }
                 );

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Broadsheet.Newsroom.Planning;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
@@ -12,7 +11,6 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// <param name="StopsSchedule">
 /// With <c>Binned</c> or <c>Returned</c>: also takes the text off the schedule. Otherwise it still comes out.
 /// </param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record DraftChange(DraftState? State, string? AssigneeId, bool? StopsSchedule)
 {
     /// <summary>The desk's instructions, as plain text of at most 10,000 characters. Readers never get them.</summary>

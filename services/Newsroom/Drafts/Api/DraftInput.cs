@@ -1,10 +1,11 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Terms;
-using Broadsheet.Text;
+using Broadsheet.Text.Json;
 using Broadsheet.Web;
 using Microsoft.Extensions.Options;
 
@@ -13,8 +14,6 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// <summary>Checks the article that a request gives as the content of a draft.</summary>
 internal sealed class DraftInput(Actor actor, UiText text, IOptions<SiteOptions> site, TimeProvider clock)
 {
-    private const int MaxFieldName = 80;
-
     // The sender's clock may be a little fast. The article API allows as much.
     private static readonly TimeSpan MaxAhead = TimeSpan.FromMinutes(5);
 
@@ -39,15 +38,15 @@ internal sealed class DraftInput(Actor actor, UiText text, IOptions<SiteOptions>
     {
         var skipped = article.Select(field => field.Key).Except(DraftArticle.Fields).ToList();
         if (skipped.Except(SkippedFields).FirstOrDefault() is { } unknown)
-            return new(
-                text[
-                    "draft.error.field",
-                    ("field", PlainText.ToLine(unknown, MaxFieldName)),
-                    ("fields", string.Join(", ", DraftArticle.Fields))
-                ]
-            )
+            return RequestFields.DescribeUnknown(prefix.TrimEnd('.'), unknown, DraftArticle.Fields);
+        var content = JsonInput.Parse<DraftContent>(
+            Encoding.UTF8.GetBytes(DraftArticle.Serialize(article)),
+            site.Value.FindZone()
+        );
+        if (content.Problem is { } unreadable)
+            return unreadable.Prefix(prefix) with
             {
-                Field = prefix + PlainText.ToLine(unknown, MaxFieldName),
+                Field = prefix + (unreadable.Field ?? ProblemFields.FindField(unreadable.Detail)),
             };
         // Skipping these could publish what must wait.
         var isPublished = DraftArticle.GetText(article["status"]) is null or nameof(ArticleStatus.Published);

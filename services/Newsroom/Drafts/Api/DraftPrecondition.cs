@@ -6,8 +6,8 @@ using Broadsheet.Web;
 namespace Broadsheet.Newsroom.Drafts.Api;
 
 /// <summary>
-/// Honours <c>If-Match</c> on the changes of a draft. Its ETag is the version of its text, which begins at 0. A change
-/// that depends on the text compares <see cref="Find"/> again when it writes.
+/// Honours <c>If-Match</c> on the changes of a draft, whose ETag is <see cref="Draft.GetRevision"/>. A <c>PATCH</c>
+/// compares it again when it writes. Other changes compare <see cref="Find"/> again, and take that version alone too.
 /// </summary>
 internal static class DraftPrecondition
 {
@@ -20,21 +20,32 @@ internal static class DraftPrecondition
                     (await CheckAsync(invocation.HttpContext))?.ToResult() ?? await next(invocation)
             );
 
-    /// <summary>The version that the request names; null if any will do.</summary>
+    /// <summary>The version of the text that the request names; null if any will do.</summary>
     public static int? Find(HttpRequest request)
     {
-        var tag = EntityVersion.Unquote(request.Headers.IfMatch.ToString());
-        return int.TryParse(tag, NumberStyles.None, CultureInfo.InvariantCulture, out var version) ? version : null;
+        var digits = GetTag(request).Split('-')[0];
+        return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) ? version : null;
     }
+
+    private static string GetTag(HttpRequest request) => EntityVersion.Unquote(request.Headers.IfMatch.ToString());
 
     private static async Task<Problem?> CheckAsync(HttpContext context)
     {
-        if (context.Request.Headers.IfMatch.ToString() is "" or "*")
+        var request = context.Request;
+        if (request.Headers.IfMatch.ToString() is "" or "*")
             return null;
-        if (Find(context.Request) is not { } version)
+        if (Find(request) is not { } version)
             return EntityVersion.Unreadable;
         var store = context.RequestServices.GetRequiredService<DraftStore>();
         var draft = await store.FindAsync((string)context.GetRouteValue("id")!, context.RequestAborted);
-        return draft.Ok ? store.CheckVersion(draft.Value, version) : draft.Problem;
+        if (!draft.Ok)
+            return draft.Problem;
+        var tag = GetTag(request);
+        if (HttpMethods.IsPatch(request.Method))
+            return store.Expect(draft.Value, tag);
+        // Publishing writes the draft last, and must not fail then.
+        return tag.Contains('-') && tag != draft.Value.GetRevision()
+            ? store.DescribeOutdated()
+            : store.CheckVersion(draft.Value, version);
     }
 }

@@ -36,6 +36,9 @@ public sealed record DraftReport(
     string? ChangedBy
 )
 {
+    /// <summary>Its ETag without the quotes. It changes with its text, state, assignee and plan.</summary>
+    public required string Revision { get; init; }
+
     /// <summary>True for the draft of a static page.</summary>
     public bool? IsPage { get; init; }
 
@@ -85,6 +88,7 @@ public sealed record DraftReport(
             draft.ChangedBy
         )
         {
+            Revision = draft.GetRevision(),
             IsPage = draft.IsPage ? true : null,
             PageId = draft.PageId,
             IsQuickFix = draft.IsQuickFix ? true : null,

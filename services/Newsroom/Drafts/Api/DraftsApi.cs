@@ -38,7 +38,7 @@ internal static class DraftsApi
     public static RouteHandlerBuilder ProducesDraft(
         this RouteHandlerBuilder endpoint,
         int status = StatusCodes.Status200OK
-    ) => endpoint.Produces<DraftReport>(status).SendsETag().MayReturnSecret("shareUrl");
+    ) => endpoint.Produces<DraftReport>(status).SendsETag("revision").MayReturnSecret("shareUrl");
 
     private static void MapReads(RouteGroupBuilder reads)
     {

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Broadsheet.Newsroom.Planning;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
@@ -14,7 +13,6 @@ namespace Broadsheet.Newsroom.Drafts.Api;
 /// its path.
 /// </param>
 /// <param name="IsQuickFix">With <c>articleId</c>: a draft of the live text, beside the shared draft.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record NewDraft(
     JsonObject? Article,
     string? ArticleId,

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -23,12 +24,13 @@ internal sealed class DraftChecker(
     public async Task<Result<PublishCheck>> CheckAsync(Draft draft)
     {
         var result = DraftArticle.Parse(draft.Article);
+        var files = await siteChecklist.ListFilesAsync(draft);
         var check = new PublishCheck(
             draft.Version,
             [
                 .. DraftChecklist.Check(draft, actor, text, site.Value.Language),
                 .. siteChecklist.Check(draft),
-                .. await siteChecklist.CheckFilesAsync(draft),
+                .. siteChecklist.CheckFiles(files),
                 .. await siteChecklist.CheckCopyAsync(draft),
                 .. await siteChecklist.CheckTranslationsAsync(draft),
             ],
@@ -78,6 +80,7 @@ internal sealed class DraftChecker(
             return check with { Checklist = [new(text["check.binned"], null, true)] };
         if (!check.IsChanged)
             return check with { Checklist = [] };
+        check = check with { Holds = [.. check.Holds, .. ListInstructions(files, check)] };
         if (check.Current is null)
             result["guid"] = GetGuid(draft);
         return check.Checklist.Any(item => item.IsRequired) ? check : await AddDryRunAsync(check, result);
@@ -90,6 +93,19 @@ internal sealed class DraftChecker(
     {
         var check = await CheckAsync(draft);
         return check.Ok ? check.Value with { NewSection = await siteChecklist.FindNewSectionAsync(draft) } : check;
+    }
+
+    // No list of words can tell an embargo from other instructions, so a person reads them all, once.
+    private IEnumerable<string> ListInstructions(IReadOnlyList<MediaItem> files, PublishCheck check)
+    {
+        var shown = check.Current?.State == ArticleStates.Published ? check.Current.Article?.ToJsonString() : null;
+        if (check.Page is { IsDraft: false } page)
+            shown = JsonSerializer.Serialize(page);
+        return files
+            .Where(file => file.Instructions is not null && shown?.Contains(file.Id, StringComparison.Ordinal) != true)
+            .Select(file =>
+                text["check.instructions", ("name", file.FileName ?? file.Id), ("text", file.Instructions)]
+            );
     }
 
     private async Task<Result<PublishCheck>> CompareAsync(PublishCheck check, Draft draft, DraftOrigin origin)
@@ -109,9 +125,12 @@ internal sealed class DraftChecker(
             : DraftMerge.ForItem(draft, origin, item);
         var due = plans.Value.FirstOrDefault(plan => plan.Id == origin.PlanId)?.Time
             ?? (DateTimeOffset?)(item ?? stored)["embargo"];
+        var review = item is null ? null : current.ReadReview();
         return check with
         {
             Current = current,
+            Holds = review?.Reasons ?? [],
+            SuggestedTime = review?.SuggestedTime > time.GetUtcNow() ? review.SuggestedTime : null,
             ReviewTag = item is null ? null : current.ReviewTag,
             Patch = merge.Patch,
             IsChanged = item is not null || merge.Patch.Count > 0,

@@ -48,7 +48,9 @@ internal sealed class DraftPublisher(
         var read = await store.FindAsync(id, cancellation);
         if (read.Value is not { } draft)
             return read.Problem!;
-        var checkedDraft = (await checker.CheckAsync(draft)).Then(check => Allow(check, order));
+        var checkedDraft = (await checker.CheckAsync(draft))
+            .Then(check => Allow(check, order))
+            .Then(check => RequireConfirmation(check, order));
         if (checkedDraft.Value is not { } check)
             return checkedDraft.Problem!;
         if (draft.IsPage)
@@ -123,6 +125,18 @@ internal sealed class DraftPublisher(
                 StatusCodes.Status409Conflict
             )
         : check;
+
+    private Result<PublishCheck> RequireConfirmation(PublishCheck check, PublishOrder order) =>
+        check.Holds is [] || order.ConfirmsHolds
+            ? check
+            : new Problem(
+                $"{string.Join(' ', check.Holds)} {text["publish.error.holds"]}",
+                StatusCodes.Status409Conflict
+            )
+            {
+                Code = "draft.holds",
+                Field = "confirmsHolds",
+            };
 
     private async Task<Result<WriteOutcome>> SendAsync(
         Draft draft,

@@ -20,6 +20,17 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>The embargo or the scheduled change that publishing keeps unless it is told otherwise.</summary>
     public DateTimeOffset? Time { get; init; }
 
+    /// <summary>
+    /// The reasons why the item waited in review, and the instructions of photos that readers do not have yet.
+    /// Publishing needs <c>confirmsHolds</c> if there are any.
+    /// </summary>
+    public IReadOnlyList<string> Holds { get; init; } = [];
+
+    /// <summary>
+    /// The site's reading of a release time that the item does not state for certain; absent if none.
+    /// </summary>
+    public DateTimeOffset? SuggestedTime { get; init; }
+
     /// <summary>The section that publishing would create; absent if the site has the draft's.</summary>
     public string? NewSection { get; init; }
 

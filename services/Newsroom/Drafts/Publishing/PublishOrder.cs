@@ -1,12 +1,10 @@
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Social;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
-/// <summary>A request to publish a draft. Unknown fields are rejected: a misspelt time would publish at once.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+/// <summary>A request to publish a draft.</summary>
 public sealed record PublishOrder
 {
     /// <summary>The version of the draft that the sender has seen; the response is 412 if it has another.</summary>
@@ -32,6 +30,9 @@ public sealed record PublishOrder
     /// Whether to publish in spite of the <c>conflicts</c> that the draft's check lists. Off by default.
     /// </summary>
     public bool Overwrites { get; init; }
+
+    /// <summary>Whether the sender has read the <c>holds</c> of the draft's check. Without it, they get 409.</summary>
+    public bool ConfirmsHolds { get; init; }
 
     /// <summary>
     /// Id of a newsletter whose readers get the article by mail when it comes out. It needs a key without a section

@@ -189,15 +189,20 @@ internal sealed partial class SiteChecklist(
             (await api.Articles.ListAsync(query).RequireAsync()).Articles;
     }
 
+    /// <summary>The files of the media library that a draft uses.</summary>
+    public async Task<IReadOnlyList<MediaItem>> ListFilesAsync(Draft draft)
+    {
+        var ids = MediumId().Matches(draft.Article).Select(match => match.Groups[1].Value).Distinct().Take(MaxFiles);
+        var found = await Task.WhenAll(ids.Select(api.Library.FindAsync));
+        return [.. found.Select(result => result.Value).OfType<MediaItem>()];
+    }
+
     /// <summary>
     /// Names the draft's recordings that may not play, and quotes the terms of its files, which begin with an agency's
     /// instructions.
     /// </summary>
-    public async Task<IEnumerable<ChecklistItem>> CheckFilesAsync(Draft draft)
+    public IEnumerable<ChecklistItem> CheckFiles(IReadOnlyList<MediaItem> files)
     {
-        var ids = MediumId().Matches(draft.Article).Select(match => match.Groups[1].Value).Distinct().Take(MaxFiles);
-        var found = await Task.WhenAll(ids.Select(api.Library.FindAsync));
-        var files = found.Select(result => result.Value).OfType<MediaItem>().ToList();
         var terms =
             from file in files
             where !string.IsNullOrWhiteSpace(file.Rights)

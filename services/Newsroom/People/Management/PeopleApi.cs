@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
@@ -215,7 +214,6 @@ internal static class PeopleApi
     /// <param name="Role">For new rights: <c>writer</c>, <c>editor</c> or <c>administrator</c>.</param>
     /// <param name="Sections">For new rights: the sections to which the person is limited; by default all.</param>
     /// <remarks>Unknown fields are rejected, because a misspelt "sections" would give every section.</remarks>
-    [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record PersonRequest(string? Email, string? Role, string?[]? Sections);
 
     /// <summary>The person to invite, and the rights that they get.</summary>
@@ -225,7 +223,6 @@ internal static class PeopleApi
     /// The sections to which the person is limited, with their subsections; by default all.
     /// </param>
     /// <param name="SendMail">Whether the site mails the link. By default you pass it on yourself.</param>
-    [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     internal sealed record InvitationRequest(string? Email, string? Role, string?[]? Sections, bool? SendMail);
 
     /// <summary>A new invitation.</summary>

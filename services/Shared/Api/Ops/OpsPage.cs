@@ -127,6 +127,28 @@ public sealed record OpsPage(DateTimeOffset Now)
             """
         );
 
+    /// <summary>A question with one answer. None is selected if the value is null.</summary>
+    public SafeHtml Radios(
+        string name,
+        string key,
+        string? value,
+        bool isRequired,
+        IEnumerable<(string Value, string Label, string Hint)> options
+    )
+    {
+        var selected = GetValue(name, value);
+        var radios = options.Select(option =>
+            SafeHtml.Format(
+                $"""
+                <label class="choice"><input type="radio" name="{name}" value="{option.Value}"
+                {(isRequired ? "required" : "")} {(option.Value == selected ? "checked" : "")}>
+                <span>{option.Label}<br><span class="quiet">{option.Hint}</span></span></label>
+                """
+            )
+        );
+        return SafeHtml.Format($"""<fieldset data-field="{name}"><legend>{this[key]}</legend>{radios}</fieldset>""");
+    }
+
     public SafeHtml Select(string name, string key, string? value, IEnumerable<(string Value, string Label)> options) =>
         SafeHtml.Format(
             $"""

@@ -3,6 +3,7 @@ using Broadsheet.Contracts;
 namespace Broadsheet.Clients.Ingestion;
 
 /// <summary>A static page as a client sends it. A change keeps the fields that are left out.</summary>
+[SentBack(typeof(StaticPageReport))]
 public sealed record PageRequest
 {
     /// <summary>
@@ -67,4 +68,12 @@ public sealed record PageRequest
 
     /// <summary>Old URLs. Those without a redirect get one to the page, as soon as it is published.</summary>
     public IReadOnlyList<string>? FormerUrls { get; init; }
+
+    /// <summary>
+    /// Ghost's field. A static page cannot be restricted, so any value but <c>public</c> unpublishes it.
+    /// </summary>
+    public string? Visibility { get; init; }
+
+    /// <summary>The field of schema.org. A static page cannot be restricted, so false unpublishes it.</summary>
+    public bool? IsAccessibleForFree { get; init; }
 }

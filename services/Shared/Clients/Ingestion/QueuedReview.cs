@@ -7,6 +7,7 @@ namespace Broadsheet.Clients.Ingestion;
 /// </summary>
 public sealed record QueuedReview(string State, string Tag, DateTimeOffset Since, IReadOnlyList<string> Reasons)
 {
+    public DateTimeOffset? SuggestedTime { get; init; }
     public IReadOnlyList<string>? EditorNotes { get; init; }
     public IReadOnlyList<Candidate>? Candidates { get; init; }
     public string? Decision { get; init; }

@@ -1,4 +1,6 @@
+using Broadsheet.Contracts;
 using Broadsheet.Site.Settings;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Clients.Ingestion;
 
@@ -6,6 +8,7 @@ namespace Broadsheet.Clients.Ingestion;
 /// A new section, topic or author, or a change of one. A field that is left out stays as it is; an empty one is
 /// cleared.
 /// </summary>
+[SentBack(typeof(TermReport))]
 public sealed record TermChange
 {
     /// <summary>

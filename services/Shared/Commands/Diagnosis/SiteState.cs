@@ -29,6 +29,8 @@ internal sealed record SiteState
     public BackupStatus? Backup { get; init; }
     public int? Sources { get; init; }
     public IReadOnlyList<string> FailingSources { get; init; } = [];
+
+    public IReadOnlyList<string> SourcesWithoutPolicy { get; init; } = [];
     public IReadOnlyList<string> PausedSources { get; init; } = [];
     public IReadOnlyList<string> SourcesWithoutHub { get; init; } = [];
     public IReadOnlyList<string> UnreachableMirrors { get; init; } = [];

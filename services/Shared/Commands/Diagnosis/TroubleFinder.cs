@@ -198,6 +198,12 @@ internal static class TroubleFinder
                     + $"{JoinNames(status.PausedSources)}.",
                 "Correct the URL at /ops/sources, then resume the source."
             );
+        if (status.SourcesWithoutPolicy.Count > 0)
+            yield return new(
+                $"Nothing is published from {Output.Count(status.SourcesWithoutPolicy.Count, "source")} without a "
+                    + $"review policy: {JoinNames(status.SourcesWithoutPolicy)}.",
+                "Choose at /ops/sources, which also releases the waiting items."
+            );
         if (status.SourcesWithoutHub.Count > 0)
             yield return new(
                 $"{Output.Count(status.SourcesWithoutHub.Count, "source")} gets no deliveries from its hub: "

@@ -208,15 +208,13 @@ public static class ArticleNormalizer
             ],
         };
 
-    /// <summary>The fields whose value is ignored, as a whole or in part.</summary>
-    public static IEnumerable<string> ListUnusableFields(ArticleDraft draft)
+    /// <summary>The fields whose value is used only in part.</summary>
+    public static IEnumerable<string> ListCutFields(ArticleDraft draft)
     {
-        foreach (var (field, _) in ArticleMetadata.ListFaults(draft).Concat(ListCuts(draft)))
+        foreach (var (field, _) in ListCuts(draft))
             yield return field;
         foreach (var field in ArticleMetadata.ListCutFields(draft))
             yield return field;
-        if (PlainText.ToLine(draft.Slug, MaxLine) is { } words && Slug.Create(words, ArticleAddress.SlugLength) is "")
-            yield return "slug";
         if (DescribeExcessMedia(draft with { Videos = [], Audio = [] }) is not null)
             yield return "pictures";
         if (DescribeExcessMedia(draft with { Pictures = [], Audio = [] }) is not null)

@@ -2,6 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Formats.Text;
 using Broadsheet.Site.Pictures;
+using Broadsheet.Site.Urls;
 using Broadsheet.Text;
 using static Broadsheet.Content.Articles.ArticleNormalizer;
 
@@ -42,6 +43,12 @@ internal static class ArticleValidator
             return new Problem("pictures: a mediaId is the id that POST /api/media returns, 32 hexadecimal digits.");
         if (draft.Urgency is < 1 or > 9)
             return new Problem("urgency: give a whole number from 1 (a flash) to 9.");
+        if (ArticleMetadata.ListFaults(draft).FirstOrDefault() is ({ } field, var remedy))
+            return new Problem($"{field}: the value cannot be used. {remedy}").At(field);
+        if (PlainText.ToLine(draft.Slug, MaxHeadline) is { } words && Slug.Create(words) is "")
+            return new Problem("slug: give letters or digits, like bridge-closed, or null for the headline's words.")
+                .WithCode("article.slug")
+                .At("slug");
         return null;
     }
 

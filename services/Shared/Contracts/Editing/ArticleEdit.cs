@@ -36,6 +36,9 @@ public sealed record ArticleEdit
     /// <summary>Whether the client sent a whole article, so that fields may be cleared by omission.</summary>
     public bool IsWhole { get; init; }
 
+    /// <summary>True if a whole article says nothing of an embargo, not even that it has none.</summary>
+    public bool? OmitsEmbargo { get; init; }
+
     /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
     public string? Sections { get; init; }
 }

@@ -53,7 +53,7 @@ public sealed record ArticleState
     /// <summary>Fields that the request's whole article left out, and which it empties.</summary>
     public IReadOnlyList<string>? Cleared { get; init; }
 
-    /// <summary>Fields of the request that an article does not have; the first 20.</summary>
+    /// <summary>The read-only fields of a stored article that was sent back; absent if there were none.</summary>
     public IReadOnlyList<string>? Ignored { get; init; }
 
     /// <summary>Effects of the request that its sender may not expect.</summary>

@@ -62,6 +62,9 @@ public sealed record ListedArticle(
     /// <summary>End of the embargo that its source has set; absent if there is none, or if it has passed.</summary>
     public DateTimeOffset? SourceEmbargo { get; init; }
 
+    /// <summary>True if its source no longer names its embargo, and the proposal to release it waits.</summary>
+    public bool? HasDroppedEmbargo { get; init; }
+
     /// <summary>True if readers have never got it; otherwise absent.</summary>
     public bool? IsUnreleased { get; init; }
 

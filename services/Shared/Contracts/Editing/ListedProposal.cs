@@ -1,7 +1,10 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>An update from a source that waits for an editor's approval.</summary>
-/// <param name="Id">Names the proposal in the URLs that take or ignore it. Each proposed text has its own.</param>
+/// <param name="Id">
+/// Names the proposal in the URLs that take or ignore it. Each proposed text has its own. It is <c>embargo</c> if the
+/// source no longer names the article's embargo; taking that proposal releases the article.
+/// </param>
 /// <param name="Source">Name of the source that sent it.</param>
 /// <param name="Received">Time at which the site received this text.</param>
 /// <param name="Status">Whether the source has this text as published or as withdrawn.</param>
@@ -22,4 +25,11 @@ public sealed record ListedProposal(
     string Body,
     IReadOnlyList<string> Changes,
     Article Article
-);
+)
+{
+    /// <summary>The id of the proposal to release a story whose source no longer names its embargo.</summary>
+    public const string DroppedEmbargoId = "embargo";
+
+    /// <summary>The end of the embargo that the source no longer names; absent for other proposals.</summary>
+    public DateTimeOffset? DroppedEmbargo { get; init; }
+}

@@ -67,6 +67,9 @@ public sealed record SiteStatus
     /// <summary>Names of sources whose last poll failed.</summary>
     public IReadOnlyList<string> FailingSources { get; init; } = [];
 
+    /// <summary>Names of the sources whose items all wait, because nobody has chosen their review policy.</summary>
+    public IReadOnlyList<string> SourcesWithoutPolicy { get; init; } = [];
+
     /// <summary>Names of sources that were paused because they failed too often.</summary>
     public IReadOnlyList<string> PausedSources { get; init; } = [];
 

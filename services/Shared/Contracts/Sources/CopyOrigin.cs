@@ -27,6 +27,12 @@ public sealed record CopyOrigin : ExtensibleRecord
     /// <summary>Whether the sender did not name the copy's restriction, so that tiers chosen earlier stay.</summary>
     public bool? IsRestrictionImplied { get; init; }
 
+    /// <summary>True if the sender says that the copy has no embargo. Leaving it out keeps a running one.</summary>
+    public bool? LiftsEmbargo { get; init; }
+
+    /// <summary>True if the sender left the embargo out, so that the copy has that of an earlier version.</summary>
+    public bool? IsEmbargoKept { get; init; }
+
     /// <summary>The sections to which the sender's key is limited, with spaces between them; null for all.</summary>
     public string? Sections { get; init; }
 

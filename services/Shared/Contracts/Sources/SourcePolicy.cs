@@ -1,7 +1,10 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>The settings by which the items of a source, drop folder or key are judged.</summary>
-/// <param name="Policy">One of <see cref="Names"/>; null for <see cref="ReviewDoubtful"/>.</param>
+/// <param name="Policy">
+/// One of <see cref="Names"/>; null if nobody has chosen. All items then wait, except the API's own JSON and the saved
+/// pages that a key sends.
+/// </param>
 /// <param name="Profile">One of <see cref="Profiles"/>; null if the format alone decides.</param>
 public sealed record SourcePolicy(string? Policy = null, string? Profile = null)
 {
@@ -13,6 +16,8 @@ public sealed record SourcePolicy(string? Policy = null, string? Profile = null)
 
     /// <summary>Words are never taken for an embargo, a kill or an advisory.</summary>
     public const string ExplicitOnly = "explicit-only";
+
+    public SenderKind Sender { get; init; }
 
     public static IReadOnlyList<string> Names { get; } = [ReviewDoubtful, ReviewAll, ExplicitOnly];
 

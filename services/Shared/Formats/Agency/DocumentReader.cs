@@ -112,7 +112,8 @@ public static partial class DocumentReader
         FirstElement().Match(text[..Math.Min(text.Length, 10_000)]) is { Success: true } first
         && HtmlElements.Contains(first.Groups["name"].Value);
 
-    private static Result<AgencyDocument> ToDocument(ArticleDraft draft) => new AgencyDocument([draft], []);
+    private static Result<AgencyDocument> ToDocument(ArticleDraft page) =>
+        new AgencyDocument([page with { IsSavedPage = true }], []);
 
     [GeneratedRegex(
         @"\A(?:[\s\uFEFF]|<\?[^>]*>|<!--.*?-->|<!doctype[^>]*>)*<(?<name>[a-z][\w.:-]*)",

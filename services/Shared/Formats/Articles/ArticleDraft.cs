@@ -63,6 +63,14 @@ public sealed record ArticleDraft
     /// <summary>Time before which the article must not be shown.</summary>
     public DateTimeOffset? Embargo { get; init; }
 
+    /// <summary>Whether the sender says that there is no embargo. Leaving it out keeps a running one.</summary>
+    public bool LiftsEmbargo { get; init; }
+
+    /// <summary>
+    /// Our reading of a release time that is not certain. It schedules nothing; an editor may take it.
+    /// </summary>
+    public DateTimeOffset? SuggestedTime { get; init; }
+
     /// <summary>
     /// Whether a coming <see cref="FirstPublished"/> is an embargo. It is a wrong clock or zone if it says when a
     /// message was sent, or if the item was found in public.
@@ -133,6 +141,9 @@ public sealed record ArticleDraft
     /// <summary>Whether it was sent in the API's own format. Its words are then never taken for orders.</summary>
     public bool IsVerbatim { get; init; }
 
+    /// <summary>Whether it is an article's web page that somebody has saved, as HTML or as text.</summary>
+    public bool IsSavedPage { get; init; }
+
     /// <summary>The agency whose own format it is in, or <c>wire</c> if that is unknown; null for others.</summary>
     public string? Agency { get; init; }
 
@@ -153,13 +164,6 @@ public sealed record ArticleDraft
 
     /// <summary>Content that was removed or changed, one sentence each. The sender is told of it.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
-
-    /// <summary>For each doubt about a release time, the latest moment that it can mean, if there is one.</summary>
-    internal IReadOnlyDictionary<string, DateTimeOffset?>? DoubtEnds { get; init; }
-
-    /// <summary>The <see cref="Doubts"/>, without those about a time that has passed however it is read.</summary>
-    public IReadOnlyList<string> ListOpenDoubts(DateTimeOffset now) =>
-        [.. Doubts.Where(doubt => DoubtEnds?.GetValueOrDefault(doubt) is not { } end || end > now)];
 
     /// <summary>The draft with another of the <see cref="Doubts"/>; unchanged for null.</summary>
     public ArticleDraft AddDoubt(string? doubt) => doubt is null ? this : this with { Doubts = [.. Doubts, doubt] };

@@ -32,6 +32,6 @@ public sealed record ArticleLineResult(int Line, int Status)
     /// <summary>Content that was removed or changed, one sentence each.</summary>
     public IReadOnlyList<string>? Changes { get; init; }
 
-    /// <summary>Fields of the line that an article does not have.</summary>
+    /// <summary>The read-only fields of a stored article that was sent back; absent if there were none.</summary>
     public IReadOnlyList<string>? Ignored { get; init; }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Text;
@@ -10,24 +9,9 @@ namespace Broadsheet.Formats.Articles;
 /// An article as a client sends it. It needs a headline and one of a body, a standfirst, a picture, a video or
 /// <c>source.address</c>. A value beyond its limit is truncated, unless its description says that it is rejected.
 /// </summary>
+[SentBack(typeof(Article))]
 public sealed record ArticleRequest
 {
-    // Earlier releases ignored these, so they accepted articles with any value in them.
-    private static readonly string[] ForgivenFields =
-    [
-        "metaTitle",
-        "metaDescription",
-        "sharePicture",
-        "canonicalUrl",
-        "noIndex",
-        "sponsoredBy",
-        "template",
-        "unpublishAt",
-        "translationOf",
-        "relatedIds",
-        "alert",
-    ];
-
     /// <summary>
     /// The client's identifier of the article. Sending the same guid again replaces the article. Without it,
     /// <c>source.address</c> or else headline and text identify the article.
@@ -41,7 +25,6 @@ public sealed record ArticleRequest
     /// The words of its URL, which then stay when the headline changes; at most 80 characters. By default they come
     /// from the headline.
     /// </summary>
-    [JsonConverter(typeof(SlugConverter))]
     public string? Slug { get; init; }
 
     /// <summary>
@@ -111,11 +94,31 @@ public sealed record ArticleRequest
     public DateTimeOffset? Updated { get; init; }
 
     /// <summary>
-    /// Time before which the article is not shown (RFC 3339); none if left out. A date, or a time without an offset, is
-    /// in the publication's time zone.
+    /// Time before which the article is not shown (RFC 3339). A date, or a time without an offset, is in the
+    /// publication's time zone. If it is left out, a running embargo or a hold in review stays; <c>null</c> lifts it.
     /// </summary>
     [JsonConverter(typeof(EmbargoConverter))]
-    public DateTimeOffset? Embargo { get; init; }
+    public DateTimeOffset? Embargo
+    {
+        get;
+        init
+        {
+            field = value;
+            LiftsEmbargo = value is null;
+        }
+    }
+
+    /// <summary>Whether <see cref="Embargo"/> is given as null, and not merely left out.</summary>
+    [JsonIgnore]
+    public bool LiftsEmbargo { get; private init; }
+
+    /// <summary>Another system's name of <c>embargo</c>. The latest of these times counts.</summary>
+    [JsonConverter(typeof(EmbargoConverter))]
+    public DateTimeOffset? PublishAt { get; init; }
+
+    /// <summary>Another system's name of <c>embargo</c>. The latest of these times counts.</summary>
+    [JsonConverter(typeof(EmbargoConverter))]
+    public DateTimeOffset? EmbargoUntil { get; init; }
 
     /// <summary>
     /// From 1 to 9; other numbers are rejected. 1 is breaking news, shown above every page of its edition for up to six
@@ -159,6 +162,17 @@ public sealed record ArticleRequest
     public IReadOnlyList<string>? RestrictedTo { get; init; }
 
     /// <summary>
+    /// Ghost's field, which counts if <c>restrictedTo</c> is left out: <c>public</c>, <c>members</c>, <c>paid</c>,
+    /// <c>tiers</c> or a filter. It never lifts a restriction.
+    /// </summary>
+    public string? Visibility { get; init; }
+
+    /// <summary>
+    /// The field of schema.org. Without <c>restrictedTo</c>, false restricts the article to paying members.
+    /// </summary>
+    public bool? IsAccessibleForFree { get; init; }
+
+    /// <summary>
     /// Name of the sponsor who paid for the article; at most 120 characters. Pages, feeds and mail then label it.
     /// </summary>
     public string? SponsoredBy { get; init; }
@@ -194,60 +208,22 @@ public sealed record ArticleRequest
     /// </summary>
     public string? Note { get; init; }
 
-    /// <summary>Fields that an article does not have, such as a misspelt one.</summary>
-    [JsonExtensionData]
-    public Dictionary<string, JsonElement>? Unknown { get; init; }
-
-    /// <summary>See <see cref="ArticleDraft.DoubtEnds"/>. They depend on the time zone that parsing knows.</summary>
-    internal IReadOnlyDictionary<string, DateTimeOffset?>? DoubtEnds { get; init; }
-
     /// <summary>Reads a request, or says what is wrong with it.</summary>
     /// <param name="json">The request.</param>
     /// <param name="timeZone">Time zone of the publication (<c>Site:TimeZone</c>), if it is known.</param>
-    public static Result<ArticleRequest> Parse(byte[] json, string? timeZone) =>
-        ParseLeniently(json, timeZone).Then<ArticleRequest>(sent => UnversionedOriginal.Apply(sent));
-
-    private static Result<ArticleRequest> ParseLeniently(byte[] json, string? timeZone)
+    /// <param name="ignored">Gets the read-only fields of a stored article that is sent back.</param>
+    public static Result<ArticleRequest> Parse(byte[] json, string? timeZone, List<string>? ignored = null)
     {
-        var parsed = ParseStrictly(json, timeZone);
-        if (parsed.Ok || JsonInput.Parse<Dictionary<string, JsonElement>>(json).Value is not { } fields)
+        var parsed = SourcePlace.Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
+            JsonInput.Parse<ArticleRequest>(json, SourcePlace.Current?.Zone, ignored)
+        );
+        if (parsed.Value is not { } sent)
             return parsed;
-        var unreadable = fields
-            .Where(field => ForgivenFields.Contains(field.Key, StringComparer.OrdinalIgnoreCase))
-            .Where(field => !ParseStrictly(Serialize([field]), timeZone).Ok)
-            .ToList();
-        return unreadable is []
-            ? parsed
-            : ParseStrictly(
-                    Serialize(fields.ExceptBy(unreadable.Select(field => field.Key), field => field.Key)),
-                    timeZone
-                )
-                .Then<ArticleRequest>(sent =>
-                    sent with
-                    {
-                        Unknown = unreadable.Concat(sent.Unknown ?? []).ToDictionary(),
-                    }
-                );
-
-        static byte[] Serialize(IEnumerable<KeyValuePair<string, JsonElement>> some) =>
-            JsonSerializer.SerializeToUtf8Bytes(some.ToDictionary());
+        if (ImpliedRestriction.FindProblem(sent.Visibility) is { } unknown)
+            return unknown;
+        var latest = new[] { sent.Embargo, sent.PublishAt, sent.EmbargoUntil }.Max();
+        return latest is null ? sent : sent with { Embargo = latest };
     }
-
-    /// <summary>Reads a request in which every known field must be readable.</summary>
-    public static Result<ArticleRequest> ParseStrictly(byte[] json, string? timeZone) =>
-        SourcePlace
-            .Assume(SourcePlace.FindByTimeZone(timeZone) ?? SourcePlace.Utc, () =>
-                JsonInput
-                    .Parse<ArticleRequest>(json, SourcePlace.Current?.Zone)
-                    .Then<ArticleRequest>(sent => ReleaseTimeFields.Apply(sent))
-            )
-            .Then<ArticleRequest>(sent =>
-                sent.Unknown?.FirstOrDefault(HidingField.Matches).Key is { } name
-                    ? new Problem(
-                        $"{name}: an article has no such field, and would be published. Use POST /api/drafts."
-                    )
-                    : sent
-            );
 
     /// <summary>Converts the request for normalising.</summary>
     public ArticleDraft ToDraft() => ImpliedRestriction.Find(this)?.AddTo(CopyFields()) ?? CopyFields();
@@ -273,8 +249,7 @@ public sealed record ArticleRequest
             FirstPublished = FirstPublished,
             Updated = Updated,
             Embargo = Embargo,
-            Doubts = [.. ReleaseTimeFields.List(this).Select(ReleaseTimeFields.DescribeDoubt)],
-            DoubtEnds = DoubtEnds,
+            LiftsEmbargo = LiftsEmbargo,
             IsVerbatim = true,
             Urgency = Urgency,
             Kind = Kind,

@@ -1,10 +1,9 @@
-using System.Text.Json;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Formats.Articles;
 
 /// <summary>A restriction by Ghost's <c>visibility</c> or by <c>isAccessibleForFree</c> of schema.org.</summary>
-/// <param name="Field">The name of the field as it was sent.</param>
+/// <param name="Field">The name of the field.</param>
 /// <param name="Level">The nearest of the <see cref="AccessLevels"/>.</param>
 /// <param name="Doubt">The reason to ask a person; null if the level says the same as the field.</param>
 public sealed record ImpliedRestriction(string Field, string Level, string? Doubt = null)
@@ -16,11 +15,18 @@ public sealed record ImpliedRestriction(string Field, string Level, string? Doub
 
     /// <summary>The restriction of a request; null if it has none, or has <c>restrictedTo</c>.</summary>
     public static ImpliedRestriction? Find(ArticleRequest sent) =>
-        sent.RestrictedTo is null ? Find(sent.Unknown ?? []) : null;
+        sent.RestrictedTo is null ? Find(sent.Visibility, sent.IsAccessibleForFree) : null;
 
-    /// <summary>The restriction among the unknown fields of a request; null if there is none.</summary>
-    public static ImpliedRestriction? Find(IEnumerable<KeyValuePair<string, JsonElement>> fields) =>
-        fields.Select(field => Parse(field.Key, field.Value)).FirstOrDefault(found => found is not null);
+    /// <summary>The restriction that the two fields state; null if they state none.</summary>
+    public static ImpliedRestriction? Find(string? visibility, bool? isAccessibleForFree) =>
+        ReadVisibility(visibility)
+        ?? (isAccessibleForFree == false ? new("isAccessibleForFree", AccessLevels.Paid) : null);
+
+    /// <summary>The problem of a visibility that Ghost does not have; null for the others.</summary>
+    public static Problem? FindProblem(string? visibility) =>
+        visibility?.ToLowerInvariant() is null or "public" || ReadVisibility(visibility) is not null
+            ? null
+            : new Problem("visibility: give public, members, paid or tiers. Nothing was changed.").At("visibility");
 
     /// <summary>The draft with this restriction.</summary>
     internal ArticleDraft AddTo(ArticleDraft draft) =>
@@ -32,23 +38,14 @@ public sealed record ImpliedRestriction(string Field, string Level, string? Doub
             Doubts = Doubt is null ? draft.Doubts : [.. draft.Doubts, Doubt],
         };
 
-    // JSON-LD allows a list in place of any value.
-    private static ImpliedRestriction? Parse(string name, JsonElement value) =>
-        value.ValueKind switch
+    private static ImpliedRestriction? ReadVisibility(string? visibility) =>
+        visibility?.ToLowerInvariant() switch
         {
-            JsonValueKind.Array => Find(value.EnumerateArray().Select(item => KeyValuePair.Create(name, item))),
-            JsonValueKind.Object => null,
-            _ => Parse(name, value.ToString().Split("//schema.org/")[^1]),
-        };
-
-    private static ImpliedRestriction? Parse(string name, string value) =>
-        (name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant(), value.Trim().ToLowerInvariant()) switch
-        {
-            ("visibility", "members") => new(name, AccessLevels.Members),
-            ("visibility", "paid") or ("isaccessibleforfree", "false" or "0") => new(name, AccessLevels.Paid),
-            ("visibility", "tiers" or "filter") => new(name, AccessLevels.Paid, UnknownTiers),
+            "members" => new("visibility", AccessLevels.Members),
+            "paid" => new("visibility", AccessLevels.Paid),
+            "tiers" or "filter" => new("visibility", AccessLevels.Paid, UnknownTiers),
             // Ghost also takes a filter of members, such as status:-free.
-            ("visibility", var filter) when filter.Contains(':') => new(name, AccessLevels.Paid, UnknownTiers),
+            { } filter when filter.Contains(':') => new("visibility", AccessLevels.Paid, UnknownTiers),
             _ => null,
         };
 }

@@ -146,7 +146,7 @@ internal static partial class FeedReader
             else if (DescribeHeld(element) is { } reason)
                 dropped.Add($"Item {count} {reason}");
             else if (count <= MaxItems)
-                drafts.Add(AddEmbargo(read(element), element));
+                drafts.Add(ItemEmbargo.AddTo(read(element), element));
         }
         if (count > MaxItems)
             dropped.Add(DescribeExcess(count));
@@ -175,12 +175,6 @@ internal static partial class FeedReader
                 or "deleted"
             ? "is blocked or deleted at its source."
         : null;
-
-    // An element of the item's own for the end of its embargo, as of PRISM: <prism:embargoDate>.
-    private static ArticleDraft AddEmbargo(ArticleDraft draft, XElement item) =>
-        item.Elements().FirstOrDefault(child => ExplicitFields.IsReleaseName(child.Name.LocalName)) is { } element
-            ? draft.AddEmbargo(element.Name.LocalName, FeedElements.GetText(element))
-            : draft;
 
     private static string DescribeTooLong(int item) =>
         $"Item {item} and later ones were not read: the feed has more than {LenientXmlParser.MaxNodes:N0} tags.";

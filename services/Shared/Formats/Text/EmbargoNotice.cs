@@ -17,6 +17,9 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
 
     private const int MaxWordsBeforeUntil = 4;
 
+    /// <summary>Whether it states date, time and zone. Otherwise <see cref="End"/> is only our reading.</summary>
+    public bool IsExact { get; init; }
+
     /// <summary>Whether a text may have a notice. Much quicker than <see cref="Read"/>.</summary>
     public static bool HasWord(string text) => text.AsSpan().ContainsAny(Keywords);
 
@@ -78,7 +81,8 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
             time += skipped;
 
         var rest = time < words.Length ? line[words[time].Start..].TrimEnd(" .,()*!=<]-".ToCharArray()) : "";
-        var (end, hasClock) = (EmbargoParser.Parse(rest, written), TimeMention.HasClock(rest));
+        var end = EmbargoParser.Parse(rest, written, out var isExact);
+        var hasClock = TimeMention.HasClock(rest);
         if (needsClock && !hasClock)
             return null;
         var isLabel = isLine || isOwn || StartsClause(line, words, first) && (isPlain || hasClock);
@@ -98,7 +102,10 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
             || isLine && words is [{ Text: "embargoed" }];
         if (isLabel && (namesTime || isBare) || isOwn || isLine && Demonstratives.IsAt(words, time))
             // A road that is closed until an hour reads the same.
-            return new(end, IsAboutText: !needsClock, IsWholeLine: isLine && end is not null && !needsClock);
+            return new(end, IsAboutText: !needsClock, IsWholeLine: isLine && end is not null && !needsClock)
+            {
+                IsExact = isExact,
+            };
         return needsClock ? null : ReadSentence(line, words, term + length, written);
     }
 
@@ -106,10 +113,15 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
     private static EmbargoNotice? ReadSentence(string line, Word[] words, int after, DateTimeOffset? written)
     {
         for (var at = after; at <= after + MaxWordsBeforeUntil && at < words.Length; at++)
-            if (Until.IsAt(words, at) && line[words[at].End..] is var rest)
-                return TimeMention.HasClock(rest) && TimeMention.CountOtherWords(rest) <= 1
-                    ? new(EmbargoParser.Parse(rest.TrimEnd('.', ' '), written), IsAboutText: false, IsWholeLine: false)
-                    : null;
+        {
+            if (!Until.IsAt(words, at))
+                continue;
+            var rest = line[words[at].End..];
+            if (!TimeMention.HasClock(rest) || TimeMention.CountOtherWords(rest) > 1)
+                return null;
+            var end = EmbargoParser.Parse(rest.TrimEnd('.', ' '), written, out var isExact);
+            return new(end, IsAboutText: false, IsWholeLine: false) { IsExact = isExact };
+        }
         return null;
     }
 

@@ -25,17 +25,21 @@ internal static partial class EmbargoParser
     /// </summary>
     /// <param name="text">The text.</param>
     /// <param name="written">Time at which it was written. A date without a year is the next one.</param>
-    public static DateTimeOffset? Parse(string text, DateTimeOffset? written = null)
+    public static DateTimeOffset? Parse(string text, DateTimeOffset? written = null) => Parse(text, written, out _);
+
+    /// <summary>The same, and whether the text states all of date, time and zone.</summary>
+    public static DateTimeOffset? Parse(string text, DateTimeOffset? written, out bool isExact)
     {
+        isExact = false;
         if (text.Length > MaxLength)
             return null;
         var rest = TimeZoneNames.Abbreviate(DateParser.ToAsciiDigits(WhiteSpace.Collapse(text.Trim())));
-        if (
-            TakeDate(ref rest) is not var (year, month, day)
-            || TakeTime(ref rest) is not { } time
-            || ReadZone(rest) is not { } zone
-        )
+        if (TakeDate(ref rest) is not var (year, month, day))
             return null;
+        var hasClock = Clock().IsMatch(rest);
+        if (TakeTime(ref rest) is not { } time || ReadZone(rest) is not { } zone)
+            return null;
+        isExact = hasClock && zone.Length > 0;
         int[] years =
             year is not null ? [year.Value]
             : written is { } then ? [then.Year, then.Year + 1]

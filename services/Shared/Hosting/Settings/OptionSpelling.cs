@@ -1,3 +1,5 @@
+using Broadsheet.Contracts;
+
 namespace Broadsheet.Hosting.Settings;
 
 /// <summary>
@@ -44,7 +46,7 @@ internal static class OptionSpelling
         var typed = Normalize(word);
         var maxEdits = Math.Min(typed.Length / 3, 2);
         return names
-            .Select(name => (Name: name, Edits: CountEdits(typed, Normalize(name))))
+            .Select(name => (Name: name, Edits: EditDistance.Count(typed, Normalize(name))))
             .Where(candidate => candidate.Edits <= maxEdits || BeginAlike(typed, Normalize(candidate.Name)))
             .Where(candidate => candidate.Name != word)
             .OrderBy(candidate => candidate.Edits)
@@ -58,26 +60,4 @@ internal static class OptionSpelling
     private static bool BeginAlike(string first, string second) =>
         Math.Min(first.Length, second.Length) >= MinPrefixLength
         && (first.StartsWith(second, StringComparison.Ordinal) || second.StartsWith(first, StringComparison.Ordinal));
-
-    // The optimal string alignment distance: two swapped letters are one edit.
-    private static int CountEdits(string from, string to)
-    {
-        var edits = new int[from.Length + 1][];
-        edits[0] = [.. Enumerable.Range(0, to.Length + 1)];
-        for (var row = 1; row <= from.Length; row++)
-        {
-            edits[row] = new int[to.Length + 1];
-            edits[row][0] = row;
-            for (var column = 1; column <= to.Length; column++)
-            {
-                var replaced = edits[row - 1][column - 1] + (from[row - 1] == to[column - 1] ? 0 : 1);
-                var addedOrRemoved = Math.Min(edits[row - 1][column], edits[row][column - 1]) + 1;
-                var fewest = Math.Min(replaced, addedOrRemoved);
-                if (row > 1 && column > 1 && from[row - 1] == to[column - 2] && from[row - 2] == to[column - 1])
-                    fewest = Math.Min(fewest, edits[row - 2][column - 2] + 1);
-                edits[row][column] = fewest;
-            }
-        }
-        return edits[from.Length][to.Length];
-    }
 }

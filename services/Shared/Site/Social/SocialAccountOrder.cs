@@ -1,9 +1,6 @@
-using System.Text.Json.Serialization;
-
 namespace Broadsheet.Site.Social;
 
 /// <summary>Connects a social account, or replaces its settings.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SocialAccountOrder
 {
     /// <summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Broadsheet.Site.Social;
 
 /// <summary>An editor's choice for one article and account. A misspelt field is rejected, as it might post.</summary>
@@ -11,5 +9,4 @@ namespace Broadsheet.Site.Social;
 /// Replaces headline and standfirst, and is rejected if it is too long for the network. If left out, the earlier text
 /// stays; an empty one removes it.
 /// </param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SocialChoice(string Account, bool? IsChosen = null, string? Text = null);

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using Broadsheet.Contracts;
 
 namespace Broadsheet.Text.Json;
@@ -24,26 +23,9 @@ internal static class InputOptions
             )
             {
                 Converters = { new ZonedTimeConverter(zone), new WholeNumberConverter(), new EnumConverterFactory() },
-                TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { ForgiveLaterFields } },
+                // The second of two values could lift what the first one holds back.
+                AllowDuplicateProperties = false,
             });
-
-    private static void ForgiveLaterFields(JsonTypeInfo type)
-    {
-        foreach (var property in type.Properties.Where(LaterFields.Contains))
-        {
-            var converter = typeof(LaterFieldConverter<>).MakeGenericType(property.PropertyType);
-            property.CustomConverter = (JsonConverter?)Activator.CreateInstance(converter);
-        }
-    }
-
-    private sealed class LaterFieldConverter<T> : JsonConverter<T>
-    {
-        public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-            LaterFields.ReadValue(JsonElement.ParseValue(ref reader), typeof(T)) is T value ? value : default;
-
-        public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
-            JsonSerializer.Serialize(writer, value, options);
-    }
 
     private sealed class ZonedTimeConverter(TimeZoneInfo zone) : JsonConverter<DateTimeOffset>
     {

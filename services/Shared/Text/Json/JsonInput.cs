@@ -10,14 +10,29 @@ public static class JsonInput
     /// <summary>The limit of a request's body, and of a file with one article.</summary>
     public const int MaxBytes = 5_000_000;
 
-    /// <summary>Reads a value. The problem names the place in the JSON and the remedy.</summary>
-    public static Result<T> Parse<T>(ReadOnlySpan<byte> json, TimeZoneInfo? zone = null)
+    /// <summary>
+    /// Reads a value. An unknown field or an unreadable value is a problem, which names its place and the remedy.
+    /// </summary>
+    /// <param name="json">The JSON.</param>
+    /// <param name="zone">The zone of times without an offset; by default UTC.</param>
+    /// <param name="ignored">Gets the paths of read-only fields, see <see cref="SentBackAttribute"/>.</param>
+    public static Result<T> Parse<T>(ReadOnlyMemory<byte> json, TimeZoneInfo? zone = null, List<string>? ignored = null)
         where T : class
     {
-        json = json.StartsWith("\uFEFF"u8) ? json[3..] : json;
+        json = json.Span.StartsWith("\uFEFF"u8) ? json[3..] : json;
+        var parsed = Deserialize<T>(json.Span, zone ?? TimeZoneInfo.Utc);
+        if (!parsed.Ok)
+            return parsed;
+        using var document = JsonDocument.Parse(json);
+        return RequestFields.Check(typeof(T), document.RootElement, ignored) ?? parsed;
+    }
+
+    private static Result<T> Deserialize<T>(ReadOnlySpan<byte> json, TimeZoneInfo zone)
+        where T : class
+    {
         try
         {
-            return JsonSerializer.Deserialize<T>(json, InputOptions.GetForZone(zone ?? TimeZoneInfo.Utc)) is { } value
+            return JsonSerializer.Deserialize<T>(json, InputOptions.GetForZone(zone)) is { } value
                 ? value
                 : new Problem("The body is null. Send a JSON object.");
         }
@@ -82,6 +97,7 @@ public static class JsonInput
     private static string DescribeExpected(JsonException exception) =>
         exception.Message.Contains("DateTimeOffset", StringComparison.Ordinal)
             ? "Give a time that exists as RFC 3339 writes it, for example 2026-05-03T12:00:00Z."
+        : exception.Message.StartsWith("Duplicate", StringComparison.Ordinal) ? "Give the field only once."
         : exception.Message.Contains("Int32", StringComparison.Ordinal) ? "Give a whole number."
         : "The API's description at /api/openapi.json says what it must be.";
 }

@@ -156,7 +156,12 @@ internal sealed record EntryPoint(string Name, int MaxBytes, Action<byte[]> Proc
             Address = forgiving ? Address : null,
             Forgiving = forgiving,
         };
-        var decision = PublicationPolicy.Decide(draft, new(null, "reuters"), PublicationZone.Current?.Id, Now);
+        var decision = PublicationPolicy.Decide(
+            draft,
+            new("review-doubtful", "reuters"),
+            PublicationZone.Current?.Id,
+            Now
+        );
         if (ArticleNormalizer.ToArticle(decision.Draft, defaults, Now) is { Ok: true, Value: var article })
             Fingerprint.Compute(article, ArticleNormalizer.HasAssumedTimes(draft, Now));
     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Xml;
 using System.Xml.Schema;
@@ -31,7 +32,10 @@ public sealed class NewsSystemFormatTests
             .. Directory
                 .EnumerateFiles(Path.Combine(ProjectReferenceTests.RepositoryRoot, "deploy/samples"), "*.json")
                 .Order(StringComparer.Ordinal)
-                .SelectMany(file => ArticleFile.ReadDocument(file, File.ReadAllBytes(file)).Value!.Items)
+                .Select(file =>
+                    JsonSerializer.Deserialize<ArticleRequest>(File.ReadAllText(file), JsonDefaults.Options)!
+                )
+                .Select(sample => sample.ToDraft())
                 // The samples name files instead of addresses.
                 .Select(draft =>
                     draft with

@@ -10,6 +10,7 @@ namespace Broadsheet.Tests.Unit.Storage.Releases;
 internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? original, bool isDesk)
 {
     private readonly List<Article> copies = [];
+    private readonly HashSet<string> shownHeadlines = [];
     private bool isKilled;
     private int kills;
     private int? exemptedKill;
@@ -26,21 +27,28 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
     // A translation's own revival counts against the kill that its original had then, and against no later one.
     private bool FollowsKill => original is { isKilled: true } && exemptedKill != original.kills;
 
-    public void Post(int? embargoSeconds, string[]? restrictedTo)
+    /// <summary>Sends a version. Without an embargo it says that it has none, unless it leaves the field out.</summary>
+    public void Post(int? embargoSeconds, string[]? restrictedTo, bool omitsEmbargo = false)
     {
         // The API rejects a text for a killed article, and holds a translation of an unknown one for review.
         if (isKilled || original?.copies is [])
             return;
         // A copy under embargo is only a plan of a public article, which the next copy may replace.
-        var mayBePlan = embargoSeconds is not null && (wasPublic || copies.Exists(copy => !(copy.Embargo > Now)));
-        Accept(article =>
-            article with
-            {
-                Embargo = embargoSeconds is { } seconds ? Now.AddSeconds(seconds) : null,
-                RestrictedTo = restrictedTo,
-                TranslationOf = original is null ? null : new OriginalLink { Id = original.Id, Version = 1 },
-            }
+        var running = copies.FindLast(copy => copy.Status == ArticleStatus.Published)?.Embargo;
+        var kept = omitsEmbargo && embargoSeconds is null && running > Now ? running : null;
+        var hasEmbargo = embargoSeconds is not null || kept is not null;
+        var mayBePlan = hasEmbargo && (wasPublic || copies.Exists(copy => !(copy.Embargo > Now)));
+        Accept(
+            article =>
+                article with
+                {
+                    Embargo = embargoSeconds is { } seconds ? Now.AddSeconds(seconds) : null,
+                    RestrictedTo = restrictedTo,
+                    TranslationOf = original is null ? null : new OriginalLink { Id = original.Id, Version = 1 },
+                },
+            liftsEmbargo: embargoSeconds is null && !omitsEmbargo
         );
+        copies[^1] = copies[^1] with { Embargo = copies[^1].Embargo ?? kept };
         hasPlans |= mayBePlan;
         if (restrictedTo is [])
             isRestricted = false;
@@ -107,8 +115,9 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         Assert.False(IsWithdrawn && !takesReaders, "A withdrawn text came out.");
         Assert.False(isRestricted && isFree, "A restricted text came out for all.");
         Assert.False(shown?.Embargo > Now, "A text came out before its embargo.");
-        // The correction of a public article need not wait for a later one under embargo.
-        if ((!wasPublic || shown?.Embargo is not null) && !takesReaders)
+        // Neither the correction of a public article nor the revival of its text waits for a later one under embargo.
+        var isNew = shownHeadlines.Add(next.Article.Headline);
+        if (isNew && (!wasPublic || shown?.Embargo is not null) && !takesReaders)
             Assert.False(copies[^1].Embargo > Now, "A postponed text came out.");
         if (before is not { IsPublic: true })
             Assert.False(FollowsKill, "The translation of a killed article came back.");
@@ -141,5 +150,6 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
             Assert.Equal(copies[^1].Headline, stored.Article.Headline);
     }
 
-    private void Accept(Func<Article, Article> change) => copies.Add(site.Accept(id, change, isDesk).Article);
+    private void Accept(Func<Article, Article> change, bool liftsEmbargo = false) =>
+        copies.Add(site.Accept(id, change, isDesk, liftsEmbargo).Article);
 }

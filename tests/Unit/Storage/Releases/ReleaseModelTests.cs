@@ -15,9 +15,10 @@ public sealed class ReleaseModelTests
         Stories,
         Gen.OneOf(new int?[] { null, 10, 100 }),
         Gen.OneOf(new[] { null, null, null, "paid", "" }),
-        (story, embargo, tier) =>
-            Write($"post {story}, embargo {embargo}, tier '{tier ?? "none"}'", story, model =>
-                model.Post(embargo, tier?.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        Gen.OneOf(true, true, false),
+        (story, embargo, tier, omits) =>
+            Write($"post {story}, embargo {embargo} (omitted: {omits}), tier '{tier ?? "none"}'", story, model =>
+                model.Post(embargo, tier?.Split(' ', StringSplitOptions.RemoveEmptyEntries), omits)
             )
     );
 

@@ -91,7 +91,12 @@ internal sealed class ReleaseSite : IDisposable
     }
 
     /// <summary>Accepts a whole article whose headline no other copy has.</summary>
-    public ArticleReceived Accept(string id, Func<Article, Article> change, bool isDesk = true)
+    public ArticleReceived Accept(
+        string id,
+        Func<Article, Article> change,
+        bool isDesk = true,
+        bool liftsEmbargo = false
+    )
     {
         var now = Tick();
         var article = new Article
@@ -119,6 +124,8 @@ internal sealed class ReleaseSite : IDisposable
                 }
                 : null,
         };
+        if (liftsEmbargo)
+            copy = copy with { Origin = (copy.Origin ?? new()) with { LiftsEmbargo = true } };
         Waiting.Add(copy);
         return copy;
     }

@@ -66,6 +66,9 @@ export class PublishDialog {
       event.preventDefault();
       void this.submit(form);
     };
+    // A suggestion must not become the field's default, which stands for a time that the server already has.
+    const time = form.querySelector<HTMLInputElement>('[data-suggested]');
+    if (time?.dataset['suggested']) time.value = time.dataset['suggested'];
     showChoice(form);
     find('#publish-title').focus();
     return form;
@@ -140,17 +143,17 @@ function showChoice(form: HTMLFormElement): void {
 function createOrder(form: HTMLFormElement, values: FormData) {
   const version = Number(form.dataset['version']);
   const time = form.querySelector<HTMLInputElement>('[name=time]');
+  const confirmed = { version, overwrites: values.has('overwrites'), confirmsHolds: values.has('confirmsHolds') };
   // Only a static page has no time.
-  if (!time) return { version, overwrites: values.has('overwrites'), isInFooter: values.has('isInFooter') };
+  if (!time) return { ...confirmed, isInFooter: values.has('isInFooter') };
   const isLater = values.get('when') === 'later';
   const text = (values.get('note') as string | null)?.trim();
   return {
-    version,
+    ...confirmed,
     firstPublished: values.get('when') === 'earlier' ? values.get('date') : null,
     // The field has no seconds, so sending an unchanged embargo back could bring it forward.
     time: isLater && time.value !== time.defaultValue ? time.value : null,
     liftsEmbargo: !isLater && time.defaultValue !== '',
-    overwrites: values.has('overwrites'),
     newsletter: values.get('newsletter') === '' ? null : values.get('newsletter'),
     alert: readAlert(form),
     social: readSocialChoices(form),

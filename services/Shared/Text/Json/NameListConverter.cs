@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Formats.Articles;
+namespace Broadsheet.Text.Json;
 
 /// <summary>Reads names from one string, a list of strings, or a list of objects with a name.</summary>
 public sealed class NameListConverter : JsonConverter<IReadOnlyList<string>>

@@ -1,4 +1,4 @@
-namespace Broadsheet.Formats.Articles;
+namespace Broadsheet.Contracts;
 
 /// <summary>Source of an article, as a client sends it.</summary>
 public sealed record SourceRequest
