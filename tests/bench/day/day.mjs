@@ -34,8 +34,8 @@ await rest(paper, 600);
 for (let round = 0; round < 100; round++) await correct(paper, idle);
 
 const load = new Load();
+await addWire(paper, load);
 addReaders(paper, load, pages);
-addWire(paper, load);
 addNewsroom(paper, load);
 addAudience(paper, load);
 // The first minute compiles the programs. Its failures count, but not its times.

@@ -31,7 +31,9 @@ export function addReaders(paper, load, pagesPerSecond) {
 }
 
 // Every fourth item is an update of the one before.
-export function addWire(paper, load) {
+export async function addWire(paper, load) {
+  const settings = { label: 'Wire', scopes: ['write'], policy: 'review-doubtful' };
+  const { key } = JSON.parse(await api(paper.site, '/api/keys', JSON.stringify(settings)));
   load.repeatInTurn(2_000, async round => {
     const isUpdate = round % 4 === 3;
     const { guid, headline, section, body } = createFresh(1_000_000 + round - Number(isUpdate), 400);
@@ -44,7 +46,8 @@ export function addWire(paper, load) {
       body_html: body,
       versioncreated: new Date().toISOString(),
     };
-    const response = await load.time('wire: item', () => api(paper.site, '/api/documents', JSON.stringify(item)));
+    const send = () => api(paper.site, '/api/documents', JSON.stringify(item), { key });
+    const response = await load.time('wire: item', send);
     paper.sent.set(JSON.parse(response).id, item.headline);
   });
 }

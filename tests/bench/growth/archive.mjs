@@ -23,8 +23,9 @@ export const shortArticle = (at, guid) => ({
 });
 
 // Sends a request with the API key, and fails unless it succeeds.
-export async function api(site, path, body, { method = body ? 'POST' : 'GET', type = 'application/json' } = {}) {
-  const headers = { Authorization: 'Bearer ' + KEY, 'Content-Type': type };
+export async function api(site, path, body, options = {}) {
+  const { method = body ? 'POST' : 'GET', type = 'application/json', key = KEY } = options;
+  const headers = { Authorization: 'Bearer ' + key, 'Content-Type': type };
   const response = await ask(site, path, { method, headers, body });
   if (response.status >= 300) throw new Error(`${path}: ${response.status} ${response.body.toString().slice(0, 300)}`);
   return response.body.toString();

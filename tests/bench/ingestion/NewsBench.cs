@@ -79,7 +79,7 @@ internal static class NewsBench
             .Then<PendingArticle>(found =>
             {
                 policy.Start();
-                var decision = PublicationPolicy.Decide(found.Items[0], new(), "UTC", Now);
+                var decision = PublicationPolicy.Decide(found.Items[0], new("review-doubtful"), "UTC", Now);
                 policy.Stop();
                 return PendingArticleFactory.Create(decision, new() { Key = "bench", Name = "Bench" }, Now);
             });

@@ -111,6 +111,7 @@ const add = (name, at) =>
     method: 'POST',
     body: JSON.stringify({
       name,
+      policy: 'review-doubtful',
       address: `http://127.0.${at}:${port}/${name}`,
       language: 'en',
       section: 'Bench',

@@ -41,6 +41,7 @@ export async function site(settings = {}) {
         Data: it.data,
         Site__Address: it.address,
         Ingestion__ApiKey: key,
+        Ingestion__DropPolicy: 'review-doubtful',
         Ingestion__Fetch__AllowedNetworks__0: '127.0.0.0/8',
         ...settings,
       },

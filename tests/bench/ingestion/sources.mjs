@@ -116,6 +116,7 @@ try {
       method: 'POST',
       body: JSON.stringify({
         name: `Source ${n}`,
+        policy: 'review-doubtful',
         address: `http://${hostOf(n)}:${port}/${n}`,
         language: 'en',
         section: 'Bench',

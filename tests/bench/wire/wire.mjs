@@ -61,7 +61,7 @@ async function withWire(retentionDays, work) {
   listed = [];
   const it = await site({ DOTNET_STARTUP_HOOKS: HOOK, Ingestion__Pictures__Patience: '00:10:00' });
   try {
-    const body = JSON.stringify({ name: 'Wire', address, language: 'en', retentionDays });
+    const body = JSON.stringify({ name: 'Wire', address, language: 'en', policy: 'review-doubtful', retentionDays });
     it.source = '/api/sources/' + (await it.api('/api/sources', { method: 'POST', body })).id;
     await work(it);
   } finally {
