@@ -95,6 +95,9 @@ internal abstract record ArticleCommand
     /// <summary>The original, which may itself be a translation, was killed or revived.</summary>
     public sealed record FollowKill(StoredArticle Source) : FollowOriginal(Source.Id);
 
+    /// <summary>The original's source has killed or withheld it.</summary>
+    public sealed record FollowWithdrawal(string OriginalId) : FollowOriginal(OriginalId);
+
     /// <summary>Another article was pinned at this place.</summary>
     public sealed record DisplacePin(int Place) : ArticleCommand;
 

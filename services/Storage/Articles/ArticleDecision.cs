@@ -157,6 +157,7 @@ internal static class ArticleDecision
             FollowRestriction follow => RestrictionRules.Follow(stored, follow),
             FollowRetraction follow => TranslationRetraction.Follow(stored, follow, now),
             FollowKill follow => TranslationKill.Follow(stored, follow.Source, now),
+            FollowWithdrawal => TranslationWithdrawal.Follow(stored),
             DisplacePin(var place) => ArticleOrders.DisplacePin(stored, place),
             ApplyDue due => ArticleSchedule.ApplyDue(stored, due.ClearUntil, now),
             _ => throw new ArgumentException($"{command.GetType().Name} needs a new article.", nameof(command)),

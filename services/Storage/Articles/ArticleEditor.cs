@@ -149,10 +149,12 @@ internal sealed partial class ArticleEditor(
         var follow = RestrictionRules.CreateCommand(current?.Article, next.Article, cause);
         if (follow is not null && RestrictionRules.IsNarrowing(follow))
             await ChangeTranslationsAsync(follow, cancellation);
-        // Likewise, it leaves no translation that still makes a retracted claim.
+        // Likewise, it leaves no translation that still makes a retracted or withdrawn claim.
         var retraction = TranslationRetraction.CreateCommand(current?.Article, next.Article, cause);
         if (retraction is { From: null })
             await ChangeTranslationsAsync(retraction, cancellation);
+        if (TranslationWithdrawal.CreateCommand(current, next, cause) is { } withdrawal)
+            await ChangeTranslationsAsync(withdrawal, cancellation);
         if (!await store.SaveAsync(next, current, cancellation))
             return null;
         foreach (var plan in current is null ? [] : ChangeEffects.FindStoppedPlans(current, next))

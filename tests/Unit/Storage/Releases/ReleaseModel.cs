@@ -24,6 +24,8 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
 
     private bool IsWithdrawn => copies is [.., { Status: ArticleStatus.Withdrawn }];
 
+    private bool WasWithdrawnBySource => !isDesk && copies.Exists(copy => copy.Status == ArticleStatus.Withdrawn);
+
     // A translation's own revival counts against the kill that its original had then, and against no later one.
     private bool FollowsKill => original is { isKilled: true } && exemptedKill != original.kills;
 
@@ -114,7 +116,7 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         Assert.False(isKilled && !takesReaders, "A killed text came out.");
         Assert.False(IsWithdrawn && !takesReaders, "A withdrawn text came out.");
         Assert.False(isRestricted && isFree, "A restricted text came out for all.");
-        Assert.False(shown?.Embargo > Now, "A text came out before its embargo.");
+        Assert.False(shown?.Embargo > Now, $"{id}: text {copies.IndexOf(shown!)} came out before its embargo.");
         // Neither the correction of a public article nor the revival of its text waits for a later one under embargo.
         var isNew = shownHeadlines.Add(next.Article.Headline);
         if (isNew && (!wasPublic || shown?.Embargo is not null) && !takesReaders)
@@ -142,7 +144,7 @@ internal sealed class ReleaseModel(ReleaseSite site, string id, ReleaseModel? or
         if (isKilled || IsWithdrawn || FollowsKill)
             Assert.False(stored.IsPublic);
         // A translation stays off the site if its original was stopped while it waited.
-        else if (original is null || (wasPublic && copies[^1].Embargo is null))
+        else if (original is null || (wasPublic && copies[^1].Embargo is null && !original.WasWithdrawnBySource))
             Assert.True(stored.IsPublic, "The article never came out.");
         if (stored.IsPublic && isRestricted)
             Assert.NotNull(stored.Article.RestrictedTo);

@@ -74,6 +74,25 @@ public sealed class TranslationKillTests : IDisposable
         Assert.Equal([Story, Spanish, Catalan], await ListPublicAsync());
     }
 
+    [Theory]
+    [InlineData(false, new[] { Story })]
+    [InlineData(true, new[] { Story, Spanish, Catalan })]
+    public async Task A_source_s_withdrawal_unpublishes_translations_for_good_and_the_desk_s_does_not(
+        bool isDesk,
+        string[] inTheEnd
+    )
+    {
+        await site.DeliverAsync(site.Accept(Story, article => article, isDesk));
+        await PublishAsync(Spanish, Story);
+        await PublishAsync(Catalan, Spanish);
+
+        await site.DeliverAsync(site.Accept(Story, one => one with { Status = ArticleStatus.Withdrawn }, isDesk));
+        Assert.Equal(inTheEnd.Except([Story]), await ListPublicAsync());
+
+        await site.DeliverAsync(site.Accept(Story, article => article, isDesk));
+        Assert.Equal(inTheEnd, await ListPublicAsync());
+    }
+
     private ArticleOrdered Kill(string id) => site.Order(id, order => order with { Kill = Legal });
 
     private ArticleOrdered Revive(string id) => site.Order(id, order => order with { Revive = true });
