@@ -19,7 +19,7 @@ internal static class OmittedEmbargo
         // Events arrive in any order, so the version before may still be on its way.
         var overtaken = waiting
             .Copies.Where(other => other.Article.Id == copy.Article.Id && WaitingWriteRules.IsNewer(copy, other))
-            .Where(other => !IsSilent(other))
+            .Where(other => !IsSilent(other) && !WaitingWriteRules.IsKnown(other, current))
             .MaxBy(other => CopyStamp.FromCopy(other, isFirst: false));
         var end = overtaken is null ? FindEnd(current, copy) : overtaken.Article.Embargo;
         // The time of acceptance counts, so that a late delivery cannot overtake a postponement.
@@ -147,7 +147,8 @@ internal static class OmittedEmbargo
         if (copy.Article.Id != current.ShownId || (current.IsKeptByDesk && !isDesk))
             return current.Others.FirstOrDefault(other => other.Article.Id == copy.Article.Id)?.Article.Embargo;
         // The desk's text does not follow one that the source has planned.
-        return FindPlannedText(current) is { } plan && plan.IsDesk == isDesk ? plan.Time : current.Article.Embargo;
+        var plan = FindPlannedText(current) ?? FindStoppedText(current);
+        return plan?.IsDesk == isDesk ? plan.Time : current.Article.Embargo;
     }
 
     private static DateTimeOffset? FindRunningEnd(StoredArticle stored) =>
@@ -156,6 +157,10 @@ internal static class OmittedEmbargo
     // A whole text under embargo for a public article.
     private static PlannedChange? FindPlannedText(StoredArticle stored) =>
         stored.Plans.FirstOrDefault(plan => plan.Id == stored.ShownId && plan.Problem is null);
+
+    // A conflict stops such a text, but its embargo runs on until a newer version says otherwise.
+    private static PlannedChange? FindStoppedText(StoredArticle stored) =>
+        stored.Plans.LastOrDefault(plan => plan.Id == stored.ShownId && plan.To.Updated >= stored.Newest.Updated);
 
     private static Problem DescribeMissing(StoredArticle current) =>
         new($"No dropped embargo of article {current.Id} waits for a decision.", StatusCodes.Status404NotFound);

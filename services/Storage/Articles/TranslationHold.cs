@@ -32,7 +32,8 @@ internal static class TranslationHold
         var (status, note) = hold.Until is null
             ? (ArticleStatus.Withdrawn, Stopped)
             : (ArticleStatus.Published, "Postponed with its original");
-        return stored.Change(article with { Status = status, Embargo = hold.Until }, null, note);
+        // A stopped translation keeps its own embargo for a later version that leaves it out.
+        return stored.Change(article with { Status = status, Embargo = hold.Until ?? article.Embargo }, null, note);
     }
 
     /// <summary>Notes on an article that it was postponed or stopped, for translations that arrive late.</summary>
@@ -68,7 +69,7 @@ internal static class TranslationHold
         if (original.Article.Kill is null && !IsMeantToFollow(current, article, original, command))
             return wanted;
         if (!original.IsUnderEmbargo)
-            return wanted.Change(article with { Status = ArticleStatus.Withdrawn, Embargo = null }, null, Stopped);
+            return wanted.Change(article with { Status = ArticleStatus.Withdrawn }, null, Stopped);
         var end = original.Article.Embargo;
         return article.Embargo >= end ? wanted : wanted with { Article = article with { Embargo = end } };
     }

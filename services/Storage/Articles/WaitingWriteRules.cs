@@ -87,7 +87,7 @@ internal static class WaitingWriteRules
         // A killed article would set a withdrawal aside, so that is left to its revival.
         foreach (var copy in waiting.Copies.Where(copy => copy.Article.Status == ArticleStatus.Withdrawn))
             if (wanted.Article is { Status: ArticleStatus.Published, Kill: null } && wanted.Has(copy.Article.Id))
-                wanted = ReceivedCopies.Apply(wanted, copy, site, now);
+                wanted = ReceivedCopies.Apply(wanted, OmittedEmbargo.Keep(copy, wanted, waiting), site, now);
         foreach (var order in waiting.Orders.Where(order => order.Kill is not null))
             wanted = ArticleOrders.Apply(wanted, order, now);
         return wanted;
@@ -115,14 +115,16 @@ internal static class WaitingWriteRules
     public static bool IsNewer(ArticleReceived copy, ArticleReceived other) =>
         CopyStamp.FromCopy(copy, isFirst: false).CompareTo(CopyStamp.FromCopy(other, isFirst: false)) > 0;
 
-    private static bool IsApplied(ArticleReceived copy, StoredArticle? stored)
+    /// <summary>Whether the article has had this copy or a newer one.</summary>
+    public static bool IsKnown(ArticleReceived copy, StoredArticle? stored)
     {
-        if (stored is not null && RestrictionRules.IsOvertaken(stored, copy))
-            return false;
         var id = copy.Article.Id;
         var known = stored?.Others.FirstOrDefault(other => other.Article.Id == id)?.Newest;
         if (id == stored?.ShownId && (known is null || copy.Origin is { IsDesk: true }))
             known = stored.Newest;
         return known?.ReceivedAt >= copy.ReceivedAt && known.Updated >= copy.Article.Updated;
     }
+
+    private static bool IsApplied(ArticleReceived copy, StoredArticle? stored) =>
+        stored is not null && !RestrictionRules.IsOvertaken(stored, copy) && IsKnown(copy, stored);
 }
