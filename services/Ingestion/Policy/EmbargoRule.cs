@@ -15,6 +15,7 @@ internal static class EmbargoRule
 
     // A missing time may be the end of its day, and a missing zone up to 26 hours later than ours.
     private static readonly TimeSpan MaxMisreading = TimeSpan.FromHours(50);
+    private static readonly TimeSpan RestOfDay = new(23, 59, 0);
 
     public static ArticleDraft Apply(ArticleDraft draft, DateTimeOffset now)
     {
@@ -55,7 +56,11 @@ internal static class EmbargoRule
     {
         // The line stays, because the editor has to read it.
         if (given is null && notice is { IsAboutText: true, IsExact: false } && notice.End > now - MaxMisreading)
-            return Suggest(draft, notice.End, $"The embargo notice does not state date, time and zone: {Quote(line)}");
+        {
+            // Without an hour, only the end of the day cannot be too early.
+            var reading = notice.IsOnlyDay ? notice.End + RestOfDay : notice.End;
+            return Suggest(draft, reading, $"The embargo notice does not state date, time and zone: {Quote(line)}");
+        }
         if (notice.IsWholeLine)
             draft = Remove(line, draft);
         // The embargo field wins. Only words that name a later end, for an item that would be public now, need a look.

@@ -11,16 +11,14 @@ namespace Broadsheet.Tests.Unit.Policy;
 public sealed class GuessedTimeTests
 {
     [Theory]
-    [InlineData("EMBARGOED UNTIL THURSDAY 7 MAY 2026", "2026-05-06T23:00Z")]
+    [InlineData("EMBARGOED UNTIL THURSDAY 7 MAY 2026", "2026-05-07T22:59Z")]
     [InlineData("Embargoed until 9:30 a.m., 7 May 2026", "2026-05-07T08:30Z")]
-    [InlineData("Embargoed until 7 May 2026 GMT", "2026-05-07T00:00Z")]
-    // Our reading has passed, but the day has not.
-    [InlineData("EMBARGOED UNTIL 3 MAY 2026", "2026-05-02T23:00Z")]
+    [InlineData("Embargoed until 7 May 2026 GMT", "2026-05-07T23:59Z")]
+    [InlineData("Embargoed until 09:30 GMT, Friday 7 May 2026", "2026-05-07T09:30Z")]
+    [InlineData("EMBARGOED UNTIL 3 MAY 2026", "2026-05-03T22:59Z")]
+    // Our reading has passed, but the sender's zone may be later.
     [InlineData("Embargoed until 14:00, 3 May 2026", "2026-05-03T13:00Z")]
-    public void A_notice_without_time_or_zone_waits_with_our_reading_and_stays_in_the_text(
-        string notice,
-        string reading
-    )
+    public void A_notice_that_is_not_exact_waits_with_our_reading_and_stays_in_the_text(string notice, string reading)
     {
         var draft = Decide(
             new() { Headline = "Quay opens", Body = $"<p>{notice}</p><p>18:00 GMT</p><p>It opens.</p>" }
@@ -34,6 +32,7 @@ public sealed class GuessedTimeTests
 
     [Theory]
     [InlineData("Embargoed until 09:30 GMT, 7 May 2026")]
+    [InlineData("Embargoed until 24:00 GMT on Thursday, 7 May 2026")]
     [InlineData("Embargoed until 7 May 2019")]
     public void A_notice_that_is_exact_or_long_past_needs_no_editor(string notice) =>
         Assert.Empty(Decide(new() { Headline = "Quay opens", Body = $"<p>{notice}</p><p>It opens.</p>" }).Doubts);
@@ -76,7 +75,8 @@ public sealed class GuessedTimeTests
         AgencyDocument
             .Read(
                 $"""
-                <rss version="2.0" xmlns:dcterms="http://purl.org/dc/terms/" xmlns:media="http://search.yahoo.com/mrss/">
+                <rss version="2.0" xmlns:dcterms="http://purl.org/dc/terms/"
+                     xmlns:media="http://search.yahoo.com/mrss/">
                 <channel><title>Quay</title><item><title>Quay opens</title><description>It opens.</description>
                 {element}</item></channel></rss>
                 """

@@ -20,6 +20,9 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
     /// <summary>Whether it states date, time and zone. Otherwise <see cref="End"/> is only our reading.</summary>
     public bool IsExact { get; init; }
 
+    /// <summary>Whether it states no hour. <see cref="End"/> is then the start of its day.</summary>
+    public bool IsOnlyDay { get; init; }
+
     /// <summary>Whether a text may have a notice. Much quicker than <see cref="Read"/>.</summary>
     public static bool HasWord(string text) => text.AsSpan().ContainsAny(Keywords);
 
@@ -81,7 +84,7 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
             time += skipped;
 
         var rest = time < words.Length ? line[words[time].Start..].TrimEnd(" .,()*!=<]-".ToCharArray()) : "";
-        var end = EmbargoParser.Parse(rest, written, out var isExact);
+        var (end, hasHour, isExact) = EmbargoParser.Read(rest, written);
         var hasClock = TimeMention.HasClock(rest);
         if (needsClock && !hasClock)
             return null;
@@ -105,6 +108,7 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
             return new(end, IsAboutText: !needsClock, IsWholeLine: isLine && end is not null && !needsClock)
             {
                 IsExact = isExact,
+                IsOnlyDay = !hasHour,
             };
         return needsClock ? null : ReadSentence(line, words, term + length, written);
     }
@@ -119,7 +123,7 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
             var rest = line[words[at].End..];
             if (!TimeMention.HasClock(rest) || TimeMention.CountOtherWords(rest) > 1)
                 return null;
-            var end = EmbargoParser.Parse(rest.TrimEnd('.', ' '), written, out var isExact);
+            var (end, _, isExact) = EmbargoParser.Read(rest.TrimEnd('.', ' '), written);
             return new(end, IsAboutText: false, IsWholeLine: false) { IsExact = isExact };
         }
         return null;

@@ -25,33 +25,37 @@ internal static partial class EmbargoParser
     /// </summary>
     /// <param name="text">The text.</param>
     /// <param name="written">Time at which it was written. A date without a year is the next one.</param>
-    public static DateTimeOffset? Parse(string text, DateTimeOffset? written = null) => Parse(text, written, out _);
+    public static DateTimeOffset? Parse(string text, DateTimeOffset? written = null) => Read(text, written).End;
 
-    /// <summary>The same, and whether the text states all of date, time and zone.</summary>
-    public static DateTimeOffset? Parse(string text, DateTimeOffset? written, out bool isExact)
+    /// <summary>The same, and whether the text states an hour, and all of date, time and zone.</summary>
+    public static (DateTimeOffset? End, bool HasClock, bool IsExact) Read(string text, DateTimeOffset? written)
     {
-        isExact = false;
         if (text.Length > MaxLength)
-            return null;
+            return default;
         var rest = TimeZoneNames.Abbreviate(DateParser.ToAsciiDigits(WhiteSpace.Collapse(text.Trim())));
         if (TakeDate(ref rest) is not var (year, month, day))
-            return null;
+            return default;
         var hasClock = Clock().IsMatch(rest);
         if (TakeTime(ref rest) is not { } time || ReadZone(rest) is not { } zone)
-            return null;
-        isExact = hasClock && zone.Length > 0;
+            return default;
         int[] years =
             year is not null ? [year.Value]
             : written is { } then ? [then.Year, then.Year + 1]
             : [];
-        return years
+        var found = years
             .Where(possible => day <= DateTime.DaysInMonth(possible, month))
             .Select(possible => new DateTime(possible, month, day) + time)
             .Select(local =>
                 FindOffset(zone, local) is { } offset ? new DateTimeOffset(local, offset) : default(DateTimeOffset?)
             )
             .FirstOrDefault(end => year is not null || end > written!.Value.AddDays(-1));
+        var isExact = hasClock && zone.Length > 0 && found is { } moment && FitsWeekday(rest, moment - time);
+        return (found, hasClock, isExact);
     }
+
+    // With another weekday than that of its date, a text names two days.
+    private static bool FitsWeekday(string text, DateTimeOffset date) =>
+        !DateNames.HasWeekday(text) || Separator().Split(text).Select(DateNames.ParseWeekday).Contains(date.DayOfWeek);
 
     // Takes the date out of a text. The year is null if there is none.
     private static (int? Year, int Month, int Day)? TakeDate(ref string text)
