@@ -12,6 +12,9 @@ public sealed record ApiParameter(
     bool IsHeader = false
 )
 {
+    /// <summary>Whether a write is rejected unless the value is <c>true</c> or <c>false</c>.</summary>
+    public bool IsBoolean { get; init; }
+
     /// <summary>Declares that the handler compares versions. Elsewhere the header rejects a write.</summary>
     public static ApiParameter IfMatch { get; } =
         new("If-Match", "The ETag that was read. The response is 412 if there is a newer one.", IsHeader: true);

@@ -27,6 +27,7 @@ internal sealed class DeclaredInput
     private readonly SingleLookup? lookup;
     private readonly bool isList;
     private readonly HashSet<string> headers;
+    private readonly string[] booleans;
     private readonly bool takesBody;
 
     public DeclaredInput(RouteEndpointBuilder endpoint)
@@ -46,6 +47,7 @@ internal sealed class DeclaredInput
             parameters.UnionWith(["limit", "after"]);
         lookup = metadata.OfType<SingleLookup>().LastOrDefault();
         headers = [.. declared.Where(one => one.IsHeader).Select(one => one.Name)];
+        booleans = [.. declared.Where(one => one.IsBoolean).Select(one => one.Name)];
         takesBody = metadata.OfType<IAcceptsMetadata>().Any();
     }
 
@@ -69,11 +71,16 @@ internal sealed class DeclaredInput
 
         if (unknown.Keys.FirstOrDefault() is { } parameter)
             return RequestFields.DescribeUnknown("", parameter, parameters, "query parameter");
+        if (Array.Find(booleans, name => IsNoBoolean(request, name)) is { } unreadable)
+            return new Problem($"{unreadable}: give true or false.").At(unreadable);
         if (stray.Keys.FirstOrDefault() is { } field)
             return RequestFields.DescribeUnknown("", field, []);
         var unevaluated = Array.Find(Conditions, name => IsUnevaluated(request, name));
         return unevaluated is null ? null : EntityVersion.DescribeUnevaluated(unevaluated);
     }
+
+    private static bool IsNoBoolean(HttpRequest request, string name) =>
+        request.Query.TryGetValue(name, out var value) && !bool.TryParse(value, out _);
 
     // An empty value is a script's unset variable. Handlers compare If-None-Match only with *.
     private bool IsUnevaluated(HttpRequest request, string name) =>

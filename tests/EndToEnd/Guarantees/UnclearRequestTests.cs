@@ -21,6 +21,7 @@ public sealed class UnclearRequestTests(OneProcessSite site)
     [InlineData("articles", """{"headline":"Secret","body":"Not yet.","slug":"!!!"}""", "slug")]
     [InlineData("articles", """{"headline":"Secret","body":"Not yet.","canonicalUrl":"nowhere"}""", "canonicalUrl")]
     [InlineData("articles", """{"headline":"Secret","body":"Not yet.","relatedIds":["one"]}""", "relatedIds")]
+    [InlineData("articles?import=maybe", """{"headline":"Secret","body":"Not yet."}""", "import")]
     [InlineData("drafts", """{"article":{"videos":[{"address":"a","titel":"A"}]}}""", "article.videos[0].titel")]
     public async Task An_unknown_field_or_an_unusable_value_is_rejected_whatever_it_says(
         string path,

@@ -59,7 +59,7 @@ internal sealed record PendingArticle(
 
     /// <summary>Notes that its request has <c>?import=true</c>.</summary>
     public PendingArticle MarkImport(HttpRequest request) =>
-        request.Query["import"] == "true"
+        bool.TryParse(request.Query["import"], out var isImport) && isImport
             ? this with
             {
                 Origin = (Origin ?? new()) with { IsFileImport = true },

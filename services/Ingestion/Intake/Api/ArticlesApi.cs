@@ -25,7 +25,10 @@ internal static class ArticlesApi
     public static readonly ApiParameter ImportParameter = new(
         "import",
         "With `true`, new articles count as imported, and go to social accounts only by choice."
-    );
+    )
+    {
+        IsBoolean = true,
+    };
 
     private static readonly ApiParameter DraftedParameter = new(
         "drafted",
