@@ -233,6 +233,8 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
         await Page.GetByRole(AriaRole.Link, new() { Name = "Home page" }).First.ClickAndWaitAsync();
         await Page.DragAndDropAsync($"#front-rows [data-article='{newer[1]}']", $"#front-rows [data-article='{id}']");
         await Expect(Page.Locator("#front-status")).ToContainTextAsync("is now in place 1");
+        // Dragging scrolls, and axe takes a button that is half under the sticky header for too small.
+        await Page.EvaluateAsync("() => scrollTo({ top: 0, behavior: 'instant' })");
         await CheckAsync("week-front");
         await PressAsync("Launch now");
         await Expect(Page.Locator("#front-status")).ToContainTextAsync("The front is launched");
