@@ -9,7 +9,7 @@ internal static class PolicyHold
     public const string ReviewAll = "The sender's policy is to review everything.";
 
     public const string SourceWithoutPolicy =
-        "Nobody has said yet what kind of sender this source is. Choose that in its settings.";
+        "It came before anybody had said what kind of sender its source is. The source's settings ask for that.";
 
     private const string FolderWithoutPolicy =
         "The drop folder has no review policy. To publish its files at once, set Ingestion__DropPolicy.";

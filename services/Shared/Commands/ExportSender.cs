@@ -120,8 +120,13 @@ internal sealed class ExportSender(SiteClient site, ExportOptions.Choices choice
     private bool? AskForPaidPosts(string path)
     {
         var importsPosts = !choices.IsDryRun && choices.Comments != "only";
-        if (!importsPosts || Console.IsInputRedirected || DetectFormat(path) != ArchiveFormat.WordPress)
+        if (!importsPosts || DetectFormat(path) != ArchiveFormat.WordPress)
             return null;
+        if (Console.IsInputRedirected)
+        {
+            Console.Error.WriteLine("Posts without a mark of a paywall count as free. To hold them: --paid-posts true");
+            return null;
+        }
         Console.Error.Write("Some paywalls leave no trace in an export. Did this site have paid posts? (yes/no) ");
         return Console.ReadLine()?.Trim().ToLowerInvariant() switch
         {
