@@ -35,14 +35,16 @@ public sealed class EveryWriteTests(FaultySite site) : IClassFixture<FaultySite>
         var before = await run.FindMissingEffectAsync();
         // Files and agencies' documents have formats of their own.
         var hasOwnJson = !write.Contains(" @") && !write.Contains("/api/documents");
-        foreach (var (fault, name) in new RequestSpoiler(write).Spoil(run.Request, hasOwnJson))
+        // A search is a read, also by POST: it names an unknown parameter in a header, and ignores conditions.
+        var isRead = write.Contains("/search ");
+        foreach (var (fault, name) in new RequestSpoiler(write).Spoil(run.Request, hasOwnJson).Skip(isRead ? 1 : 0))
         {
             var rejected = await run.SendChangedAsync(_ => fault);
             Assert.True(rejected.Status == 400 && rejected.Text.Contains(name), $"{fault}\n{rejected.Text}");
         }
         foreach (
             var condition in Conditions.Where(one =>
-                !script.List("header").Any(own => own.Split(':')[0] == one.Split(':')[0])
+                !isRead && !script.List("header").Any(own => own.Split(':')[0] == one.Split(':')[0])
             )
         )
         {
