@@ -27,6 +27,9 @@ public sealed partial class TextRoundTripTests(BrowserFixture browser) : IClassF
             var sample = JsonNode.Parse(await File.ReadAllTextAsync(file, Cancellation))!;
             foreach (var picture in sample["pictures"]?.AsArray() ?? [])
                 picture!["mediaId"] = await UploadAsync((string)picture["mediaId"]!);
+            // These are for the loader of the samples, and no fields of an article.
+            sample.AsObject().Remove("plan");
+            sample.AsObject().Remove("posts");
             ids.Add(await browser.Site.PostArticleAsync(sample));
         }
 
