@@ -87,7 +87,9 @@ internal sealed class NotesModule(string service)
     )
     {
         var sent = await RequestBody.ReadJsonAsync<NoteText>(request);
-        await notes.SetAsync(new(id, sent.Value!.Text, sent.Value.MemberId, time.GetUtcNow()), default);
+        if (!sent.Ok)
+            return sent.Problem.ToHttpResult();
+        await notes.SetAsync(new(id, sent.Value.Text, sent.Value.MemberId, time.GetUtcNow()), default);
         return Results.Ok(new { By = RequestActor.GetName(request) });
     }
 
