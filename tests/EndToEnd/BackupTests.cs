@@ -184,7 +184,6 @@ public sealed partial class BackupTests(ITestOutputHelper output)
                         language = "en",
                         headline = $"Article {number}",
                         body = CreateBody(),
-                        published = DateTimeOffset.UnixEpoch.AddDays(20_000).AddMinutes(number),
                         pictures = new[] { new { mediaId = media[number % media.Count], alt = "A red square" } },
                     }
                 )
@@ -319,7 +318,6 @@ public sealed partial class BackupTests(ITestOutputHelper output)
             language = "en",
             headline = $"Article {number} with {words} words",
             body = $"<p>The {words} words of article {number} are unlike those of any other.</p>",
-            published = $"2026-05-03T{number % 24:00}:{number:00}:00Z",
             updated = words == "first" ? $"2026-05-03T{number % 24:00}:{number:00}:00Z" : "2026-05-05T08:00:00Z",
             pictures = number % 7 == 0 ? new[] { new { mediaId, alt = "A red dot" } } : [],
         };
