@@ -112,7 +112,7 @@ internal static class ArticleListing
             (_, "pin") => [ArticleSubset.Pinned],
             ("embargoed", _) => [ArticleSubset.Embargoed],
             ("scheduled", _) or (_, "plans") => [ArticleSubset.Embargoed, ArticleSubset.WithPlans],
-            (_, "proposals") => [ArticleSubset.WithProposals, ArticleSubset.Embargoed, ArticleSubset.WithPlans],
+            (_, "proposals") => [ArticleSubset.WithProposals, ArticleSubset.WithDroppedEmbargo],
             _ when filter.Kind == ArticleKind.Live => [ArticleSubset.Live],
             ("killed", _) => [ArticleSubset.Killed, ArticleSubset.Unmigrated],
             ("withdrawn", _) => [ArticleSubset.WithdrawnUnkilled],

@@ -19,6 +19,7 @@ internal enum ArticleSubset
     /// <summary>Withdrawn articles of an earlier release, which <see cref="ArticleUpgrade"/> may kill.</summary>
     Unmigrated,
     WithProposals,
+    WithDroppedEmbargo,
     WithPlans,
     Pinned,
     Live,

@@ -36,6 +36,7 @@ internal static class MongoArticleSubsets
         ),
         [ArticleSubset.Unmigrated] = ("unmigrated", "{ firstPublicVersion: 1, storedAt: 1, _id: 1 }", Withdrawn),
         [ArticleSubset.WithProposals] = ("withProposals", ByTime, "{ 'others.isProposal': true }"),
+        [ArticleSubset.WithDroppedEmbargo] = ("dropped", ByTime, "{ 'droppedEmbargo.end': { $exists: true } }"),
         [ArticleSubset.WithPlans] = ("withPlans", ByTime, "{ 'plans.time': { $exists: true } }"),
         [ArticleSubset.Live] = ("live", ByTime, "{ 'article.kind': 'Live' }"),
     };

@@ -39,6 +39,11 @@ internal static class SqliteArticleSubsets
             ByTime,
             "instr(json_extract(json, '$.others'), '\"isProposal\":true') > 0"
         ),
+        [ArticleSubset.WithDroppedEmbargo] = (
+            "articles_with_dropped_embargo",
+            ByTime,
+            "json_extract(json, '$.droppedEmbargo') IS NOT NULL"
+        ),
         [ArticleSubset.WithPlans] = ("articles_with_plans", ByTime, "json_array_length(json, '$.plans') > 0"),
         [ArticleSubset.Live] = ("articles_live", ByTime, "json_extract(json, '$.article.kind') = 'Live'"),
     };
