@@ -452,7 +452,7 @@ public abstract class ArticleStoreTests
         foreach (
             var (subset, letters) in new[]
             {
-                (ArticleSubset.All, "abcdefghijk"),
+                (ArticleSubset.All, "abcdefghijkl"),
                 (ArticleSubset.Embargoed, "b"),
                 (ArticleSubset.Withdrawn, "def"),
                 (ArticleSubset.WithdrawnUnkilled, "df"),
@@ -462,6 +462,7 @@ public abstract class ArticleStoreTests
                 (ArticleSubset.WithPlans, "i"),
                 (ArticleSubset.Pinned, "j"),
                 (ArticleSubset.Live, "k"),
+                (ArticleSubset.WithDroppedEmbargo, "l"),
             }
         )
         foreach (var isNewestFirst in (bool[])[false, true])
@@ -576,6 +577,10 @@ public abstract class ArticleStoreTests
             plain with
             {
                 Article = text with { Kind = ArticleKind.Live },
+            },
+            plain with
+            {
+                DroppedEmbargo = new(Noon, IsAnswered: false),
             },
         ];
         return samples.Select(
