@@ -104,6 +104,34 @@ public sealed class HeldItemTests(BrowserFixture browser) : IClassFixture<Browse
     }
 
     [Fact]
+    public async Task The_inbox_shows_the_instructions_of_a_linked_photo_before_it_publishes_the_item()
+    {
+        var photo = MediaPageTests.CreatePhoto("Not before the verdict", 690).Buffer;
+        await using var server = await LocalWebServer.StartAsync(context =>
+            context.Response.Body.WriteAsync(photo).AsTask()
+        );
+        var body = $"{story.Body}<img src='http://127.0.0.1:{server.Port}/court.jpg' alt='A court'>";
+        await SendAsync(
+            new
+            {
+                body_html = body,
+                ednote = "Under embargo",
+                service = Service,
+            }
+        );
+        await using var tab = await OpenInboxAsync();
+        var publish = tab.Page.Locator("[data-action=publish][aria-disabled=false]");
+
+        await publish.ClickAsync();
+
+        await Expect(tab.Page.Locator("#item")).ToContainTextAsync("Not before the verdict");
+        await CheckAsync(tab, "inbox-photo");
+        Assert.Equal("review", (await story.SendAsync("GET"))["state"]);
+        await publish.ClickAsync();
+        await story.WaitForPageAsync("alt=\"A court\"");
+    }
+
+    [Fact]
     public async Task The_overview_leads_to_one_form_that_releases_the_items_of_sources_without_a_policy()
     {
         await using var server = await LocalWebServer.StartAsync(context =>

@@ -71,7 +71,7 @@ internal static class IntakeRegistration
         builder.Services.AddSingleton<ArticlePreviewer>().AddSingleton<PreviewApi>();
         builder.Services.AddSingleton<ArticleEditSender>();
         builder.Services.AddSingleton<LivePostSender>();
-        builder.Services.AddSingleton<AttachedPictures>();
+        builder.Services.AddSingleton<AttachedPictures>().AddSingleton<ReviewPhotos>();
     }
 
     /// <summary>Maps the endpoints for articles, live posts, saved pages and pictures.</summary>

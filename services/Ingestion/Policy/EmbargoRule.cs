@@ -13,8 +13,6 @@ internal static class EmbargoRule
     private const int MaxLineLength = 8_000;
     private const int MaxQuote = 200;
 
-    // A missing time may be the end of its day, and a missing zone up to 26 hours later than ours.
-    private static readonly TimeSpan MaxMisreading = TimeSpan.FromHours(50);
     private static readonly TimeSpan RestOfDay = new(23, 59, 0);
 
     public static ArticleDraft Apply(ArticleDraft draft, DateTimeOffset now)
@@ -55,7 +53,11 @@ internal static class EmbargoRule
     )
     {
         // The line stays, because the editor has to read it.
-        if (given is null && notice is { IsAboutText: true, IsExact: false } && notice.End > now - MaxMisreading)
+        if (
+            given is null
+            && notice is { IsAboutText: true, IsExact: false }
+            && notice.End > now - EmbargoNotice.MaxMisreading
+        )
         {
             // Without an hour, only the end of the day cannot be too early.
             var reading = notice.IsOnlyDay ? notice.End + RestOfDay : notice.End;

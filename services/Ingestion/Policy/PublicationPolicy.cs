@@ -1,3 +1,4 @@
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Agency;
 using Broadsheet.Formats.Articles;
@@ -46,7 +47,22 @@ internal static class PublicationPolicy
         draft = decision.Draft.EditorNotes.Aggregate(decision.Draft, (rest, note) =>
             rest.AddRemoval("the note to editors", note)
         );
-        return decision with { Draft = draft.AddDoubt(PolicyHold.FindReason(draft, source)) };
+        return decision with { Draft = ReadPhotos(draft.AddDoubt(PolicyHold.FindReason(draft, source)), now) };
+    }
+
+    // An editor who decides on the item anyway reads all instructions, because words cannot tell every embargo.
+    private static ArticleDraft ReadPhotos(ArticleDraft draft, DateTimeOffset now)
+    {
+        var shown = new[] { now, draft.Embargo ?? default }.Max();
+        var isHeld =
+            draft.Doubts.Count > 0
+            || draft.PhotoInstructions.Any(one => PhotoInstructions.MayEmbargo(one, draft.FirstPublished, shown));
+        return isHeld
+            ? draft with
+            {
+                Doubts = [.. draft.Doubts, .. draft.PhotoInstructions.Select(PhotoInstructions.Describe).Distinct()],
+            }
+            : draft;
     }
 
     private static PolicyDecision ReadWords(ArticleDraft draft, AgencyProfile? profile, DateTimeOffset now)

@@ -97,6 +97,7 @@ internal static class MediaApi
                 Caption = words.Caption,
                 Credit = words.Credit,
                 Alt = words.Alt,
+                Instructions = words.Instructions,
                 IsAnimated = picture.IsAnimated,
                 Omissions = picture.Omissions,
             }

@@ -108,6 +108,9 @@ internal sealed class MediaCatalog(DocumentCollection<MediaEntry> entries, TimeP
             && filled != known
         )
             next = filled with { ArticleId = known.ArticleId ?? offered.ArticleId, Version = known.Version + 1 };
+        // They are part of the file, so neither an edit nor another article's words displace them.
+        if (next.Instructions is null && offered.Instructions is not null)
+            next = next with { Instructions = offered.Instructions };
         // An earlier release may have written the entry, without these facts.
         if (known.Omissions is null && offered.Omissions is not null)
             next = next with { Omissions = offered.Omissions };

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Broadsheet.Clients.Ingestion;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Pictures;
 using Broadsheet.Site.Terms;
@@ -21,7 +22,7 @@ internal sealed record MediaEntry : ExtensibleRecord, IDocument
     public static readonly DocumentField<MediaEntry, string> BySearchText = new(entry => entry.SearchText);
 
     /// <summary>Most characters of a caption, an alternative text, the keywords and the rights.</summary>
-    public const int MaxText = 2_000;
+    public const int MaxText = PictureTags.MaxText;
 
     /// <summary>Most characters of a file name and a credit.</summary>
     public const int MaxName = 300;

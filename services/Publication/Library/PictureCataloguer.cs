@@ -1,4 +1,5 @@
 using Broadsheet.Clients.Storage;
+using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Terms;
 
@@ -12,12 +13,16 @@ internal sealed partial class PictureCataloguer(
 )
 {
     /// <summary>Adds the media with the article's words. A failure is logged, because the article must go on.</summary>
-    public async Task AddAsync(Article article, IEnumerable<Medium> media, CancellationToken cancellation)
+    public async Task AddAsync(
+        Article article,
+        IEnumerable<PictureImportResult> pictures,
+        CancellationToken cancellation
+    )
     {
         try
         {
             var missing = new List<MediaEntry>();
-            foreach (var entry in media.DistinctBy(medium => medium.Id).Select(medium => CreateEntry(article, medium)))
+            foreach (var entry in pictures.Select(picture => CreateEntry(article, picture)).DistinctBy(one => one.Id))
                 if (!await catalog.CoversAsync(entry, cancellation))
                     missing.Add(entry);
             // The source of a killed article may send it again, and must not bring erased words back.
@@ -36,9 +41,9 @@ internal sealed partial class PictureCataloguer(
         return state.Ok ? state.Value.Article.Kill is not null : state.Problem.IsErased;
     }
 
-    private static MediaEntry CreateEntry(Article article, Medium medium) =>
+    private static MediaEntry CreateEntry(Article article, PictureImportResult imported) =>
         MediaEntry.From(
-            medium,
+            imported.Medium!,
             new MediumUse
             {
                 ArticleId = article.Id,
@@ -48,9 +53,13 @@ internal sealed partial class PictureCataloguer(
                 FirstPublished = article.FirstPublished,
                 Picture = article
                     .Pictures.Concat(article.Videos.Select(video => video.Still))
-                    .FirstOrDefault(picture => picture?.MediaId == medium.Id),
+                    .FirstOrDefault(picture => picture?.MediaId == imported.Medium!.Id),
             }
-        );
+        ) with
+        {
+            Rights = imported.Instructions,
+            Instructions = imported.Instructions,
+        };
 
     private static partial class Log
     {

@@ -1,45 +1,28 @@
-using System.Buffers.Binary;
-using System.Text;
-using System.Text.Unicode;
-using System.Xml;
 using System.Xml.Linq;
 using Broadsheet.Content.Pictures;
-using Broadsheet.Imaging;
-using NetVips;
 
 namespace Broadsheet.Publication.Library;
 
-/// <summary>
-/// Reads the words in a picture's file, by the fields of the IPTC Photo Metadata Standard: from XMP, else from IPTC
-/// IIM, else from Exif. It never reads a location. Damaged metadata counts as none.
-/// </summary>
+/// <summary>Reads the words in a picture's file, by the fields of the IPTC Photo Metadata Standard.</summary>
 internal static class PictureMetadata
 {
-    private const int MaxXmpBytes = 1024 * 1024;
-    private const int MaxXmpDepth = 32;
-
-    private static readonly XNamespace Rdf = "http://www.w3.org/1999/02/22-rdf-syntax-ns#";
     private static readonly XNamespace DublinCore = "http://purl.org/dc/elements/1.1/";
-    private static readonly XNamespace Photoshop = "http://ns.adobe.com/photoshop/1.0/";
     private static readonly XNamespace XmpRights = "http://ns.adobe.com/xap/1.0/rights/";
     private static readonly XNamespace IptcCore = "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/";
 
     /// <summary>The words of a file whose format was checked. Only its header is read.</summary>
     public static MediaWords Read(byte[] content)
     {
-        VipsSetup.Prepare();
-        using var image = Image.NewFromBuffer(PictureFormat.MakeLoadable(content), access: Enums.Access.Sequential);
-        var (xmp, iim, exif) = (ReadXmp(Get("xmp-data")), ReadIim(Get("iptc-data")), ReadExif(Get("exif-data")));
-        var device = string.Join(' ', [.. exif[0x010F], .. exif[0x0110], .. exif[0x0131]]);
+        var tags = new PictureTags(content);
         var creator = Find(DublinCore + "creator", 80, 0x013B);
-        var credit = Find(Photoshop + "Credit", 110);
-        // Agencies put embargoes and restrictions into the instructions. They come first, where no limit cuts them.
-        var written = Find(Photoshop + "Instructions", 40);
-        var instructions = IsTrackingCode(written) ? null : written;
-        string?[] rights = [instructions, Find(DublinCore + "rights", 116, 0x8298), Find(XmpRights + "UsageTerms")];
+        var credit = Find(PictureTags.Photoshop + "Credit", 110);
+        // The instructions come first, where no limit cuts them.
+        string?[] terms = [tags.Instructions, Find(DublinCore + "rights", 116, 0x8298), Find(XmpRights + "UsageTerms")];
+        var rights = string.Join(" · ", terms.OfType<string>().Distinct());
         return new()
         {
-            Caption = FindCaption(DublinCore + "description", 120, 0x010E) ?? FindCaption(Photoshop + "Headline", 105),
+            Caption = FindCaption(DublinCore + "description", 120, 0x010E)
+                ?? FindCaption(PictureTags.Photoshop + "Headline", 105),
             // Agencies put their own name in the credit, and the photographer's beside it.
             Credit =
                 creator is null || credit is null || credit.Contains(creator, StringComparison.OrdinalIgnoreCase)
@@ -47,126 +30,15 @@ internal static class PictureMetadata
                     : $"{creator}/{credit}",
             Alt = Find(IptcCore + "AltTextAccessibility"),
             Keywords = Find(DublinCore + "subject", 25),
-            Rights = Join(rights, " · "),
-            Instructions = instructions,
+            Rights = rights.Length > 0 ? rights : null,
+            Instructions = tags.Instructions,
         };
-
-        byte[] Get(string name) => image.Contains(name) ? (byte[])image.Get(name) : [];
 
         // Photo editors copy a camera's filler from Exif into the other two.
         string? FindCaption(XName property, int dataset, int tag = -1) =>
-            new[] { ListValues(xmp, property), iim[dataset], exif[tag] }
-                .Select(values => Join(values, ", "))
-                .FirstOrDefault(text => text is not null && !CameraFiller.Matches(text, device));
+            tags.List(property, dataset, tag).FirstOrDefault(text => !CameraFiller.Matches(text, tags.Device));
 
         string? Find(XName property, int dataset = -1, int tag = -1) =>
-            Join(ListValues(xmp, property), ", ") ?? Join(iim[dataset], ", ") ?? Join(exif[tag], ", ");
+            tags.List(property, dataset, tag).FirstOrDefault();
     }
-
-    // Facebook and Instagram write one into the instructions of the pictures that they serve.
-    private static bool IsTrackingCode(string? text) =>
-        text is ['F', 'B', 'M', 'D', .. var digits] && digits.All(char.IsAsciiHexDigit);
-
-    private static string? Join(IEnumerable<string?> values, string separator) =>
-        string.Join(separator, values.Where(value => !string.IsNullOrWhiteSpace(value)).Distinct())
-            is { Length: > 0 } joined
-            ? joined
-            : null;
-
-    // The descriptions of the picture itself. Nested ones are about other things, such as its layers.
-    private static List<XElement> ReadXmp(byte[] packet)
-    {
-        var length = packet.AsSpan().LastIndexOf((byte)'>') + 1;
-        if (length is 0 or > MaxXmpBytes)
-            return [];
-        try
-        {
-            // Building a tree takes quadratic time in its depth.
-            using (var check = XmlReader.Create(new MemoryStream(packet, 0, length)))
-                while (check.Read())
-                    if (check.Depth > MaxXmpDepth)
-                        return [];
-            using var reader = XmlReader.Create(new MemoryStream(packet, 0, length));
-            return [.. XDocument.Load(reader).Descendants(Rdf + "RDF").Elements(Rdf + "Description")];
-        }
-        catch (XmlException)
-        {
-            return [];
-        }
-    }
-
-    // A property is an attribute, an element with text, a list, or a choice of languages with the default first.
-    private static IEnumerable<string> ListValues(List<XElement> descriptions, XName property) =>
-        descriptions
-            .Attributes(property)
-            .Select(attribute => attribute.Value)
-            .Concat(
-                descriptions
-                    .Elements(property)
-                    .SelectMany(element =>
-                        element.Element(Rdf + "Alt") is { } languages
-                            ? languages
-                                .Elements()
-                                .OrderBy(text => (string?)text.Attribute(XNamespace.Xml + "lang") != "x-default")
-                                .Take(1)
-                        : element.HasElements ? element.Elements().Elements(Rdf + "li")
-                        : [element]
-                    )
-                    .Select(element => element.Value)
-            );
-
-    // A JPEG has the datasets in Photoshop's resource 0x0404: 0x1C, record, number, two bytes of length, value.
-    private static ILookup<int, string> ReadIim(ReadOnlySpan<byte> block)
-    {
-        var values = new List<(int Number, string Text)>();
-        if (block.IndexOf("8BIM\x04\x04"u8) is >= 0 and var start && block.Length > start + 6)
-        {
-            // The resource's name is padded to an even length, and four bytes of size follow it.
-            var header = 6 + ((block[start + 6] + 2) & ~1) + 4;
-            block = block[Math.Min(start + header, block.Length)..];
-        }
-        while (block is [0x1C, var record, var number, < 0x80, _, .. var rest])
-        {
-            var length = BinaryPrimitives.ReadUInt16BigEndian(block[3..]);
-            if (length > rest.Length)
-                break;
-            if (record == 2)
-                values.Add((number, Decode(rest[..length])));
-            block = rest[length..];
-        }
-        return values.ToLookup(value => value.Number, value => value.Text);
-    }
-
-    // The texts of the first directory of a TIFF structure. An entry is a tag, a type, a count, and a value or offset.
-    private static ILookup<int, string> ReadExif(byte[] block)
-    {
-        const int Ascii = 2;
-        var tiff = block.AsSpan().StartsWith("Exif\0\0"u8) ? block[6..] : block;
-        var values = new List<(int Tag, string Text)>();
-        var directory = ReadNumber(4, 4);
-        for (var index = 0; index < Math.Min(ReadNumber(directory, 2), 200); index++)
-        {
-            var entry = directory + 2 + 12 * index;
-            var length = Math.Min(ReadNumber(entry + 4, 4), 4 * MediaEntry.MaxText);
-            var start = length <= 4 ? entry + 8 : ReadNumber(entry + 8, 4);
-            if (ReadNumber(entry + 2, 2) == Ascii && start + length <= tiff.Length)
-                values.Add(((int)ReadNumber(entry, 2), Decode(tiff.AsSpan((int)start, (int)length))));
-        }
-        return values.ToLookup(value => value.Tag, value => value.Text);
-
-        long ReadNumber(long at, int size)
-        {
-            var number = 0L;
-            for (var place = 0; place < size && at + size <= tiff.Length; place++)
-                number = (number << 8) | tiff[at + (tiff[0] == 'I' ? size - 1 - place : place)];
-            return number;
-        }
-    }
-
-    // Programs write UTF-8 without saying so. Older ones write the code page of Windows.
-    private static string Decode(ReadOnlySpan<byte> text) =>
-        (Utf8.IsValid(text) ? Encoding.UTF8 : CodePagesEncodingProvider.Instance.GetEncoding(1252)!)
-            .GetString(text)
-            .Replace('\0', ' ')
-            .Trim();
 }

@@ -118,6 +118,7 @@ internal sealed class PollingServices : IDisposable
                 null!,
                 null!,
                 null!,
+                null!,
                 time,
                 NullLogger<ReviewDesk>.Instance
             ),

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
+using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
@@ -112,7 +113,8 @@ internal sealed partial class LatePictureSender(
         var isLastAttempt =
             time.Now() - Acceptance.GetTime(acceptanceId) >= MaxAge
             && (await store.FilterWaitingAsync([acceptanceId], stopping)).Count == 0;
-        var result = await pictures.AttachPicturesAsync(pending.Article, stopping, extraWait: MaxAge);
+        var hold = ReviewPhotos.ChooseHold(pending.Origin);
+        var result = await pictures.AttachPicturesAsync(pending.Article, stopping, extraWait: MaxAge, hold: hold);
         if (result.ShouldRetry && !isLastAttempt)
             return false;
 

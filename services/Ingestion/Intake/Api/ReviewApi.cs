@@ -29,7 +29,8 @@ internal static class ReviewApi
                     + "so later texts from the source become proposals. An update that is released for a later time "
                     + "becomes a scheduled change. Do not release a suspected kill, which would publish its text: kill "
                     + "the right one of its `candidates`, and reject it. `PATCH`, `PUT` and kills get 409 for an item "
-                    + "that exists only in the queue."
+                    + "that exists only in the queue. The response is 409, with the code `review.photo`, if a linked "
+                    + "photo has instructions that were not among the item's reasons. Read them, and release it again."
             );
         api.MapPost("/articles/{id}/reject", RejectAsync)
             .TakesDecision()

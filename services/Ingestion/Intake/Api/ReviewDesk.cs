@@ -19,6 +19,7 @@ internal sealed partial class ReviewDesk(
     OverdueHolds overdueHolds,
     ReviewEditor editor,
     TranslationReview translations,
+    ReviewPhotos photos,
     TimeProvider time,
     ILogger<ReviewDesk> logger
 )
@@ -133,7 +134,10 @@ internal sealed partial class ReviewDesk(
         var report = (await previewer.PreviewAsync([pending], [id], cancellation))[0];
         if (report.Refusal is { } refusal)
             return refusal;
-        pending = pending.AddChanges(report);
+        var illustrated = await photos.AttachAsync(item, pending, cancellation);
+        if (!illustrated.Ok)
+            return illustrated.Problem;
+        pending = illustrated.Value.AddChanges(report);
         if (await SendAsync(item, pending, by, at, cancellation) is { } conflict)
             return conflict;
         List<ChangeNotice> notices = [.. report.Notices ?? []];

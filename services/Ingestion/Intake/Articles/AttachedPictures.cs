@@ -30,12 +30,17 @@ internal sealed class AttachedPictures(PictureImporter pictures)
             else
                 dropped.Add($"The picture {file.Name} was left out. {stored.Problem.Detail}");
         }
-        return document with
-        {
-            Items = [.. document.Items.Select(item => item with { Pictures = Attach(item.Pictures, media) })],
-            Dropped = dropped,
-            Files = [],
-        };
+        var instructions = document
+            .Files.Where(file => media.ContainsKey(file.Address))
+            .ToLookup(file => (string?)file.Address, file => new PictureTags(file.Content).Instructions);
+        var items = document.Items.Select(item =>
+            item with
+            {
+                Pictures = Attach(item.Pictures, media),
+                PhotoInstructions = [.. item.Pictures.SelectMany(one => instructions[one.Address]).OfType<string>()],
+            }
+        );
+        return document with { Items = [.. items], Dropped = dropped, Files = [] };
     }
 
     private static IReadOnlyList<Picture> Attach(IReadOnlyList<Picture> pictures, Dictionary<string, Medium> media) =>

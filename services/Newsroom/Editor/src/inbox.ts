@@ -114,7 +114,8 @@ function fail({ status, message }: RequestError, row: HTMLElement): void {
   // Without a response, the decision may have been carried out.
   report({ message: t(status === 0 || status >= 500 ? 'inbox.unknown' : 'inbox.failed', message), tone: 'bad' });
   if (!isWide()) scrollTo(0, 0);
-  if (status === 412) open(row);
+  // The item has changed, or has a new reason.
+  if (status === 409 || status === 412) open(row);
   else if (status === 410) pane.close(message);
   else pane.unlock();
 }

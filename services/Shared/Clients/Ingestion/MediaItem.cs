@@ -38,7 +38,7 @@ public sealed record MediaItem : IRedactable
     /// <summary>The copyright notice and the terms of use, for editors.</summary>
     public string? Rights { get; init; }
 
-    /// <summary>The instructions in an uploaded photo's metadata, where agencies write embargoes.</summary>
+    /// <summary>The instructions in a photo's metadata, where agencies write embargoes.</summary>
     public string? Instructions { get; init; }
 
     /// <summary>Time at which the right to show the picture ends. It is off the site from then on.</summary>

@@ -18,6 +18,11 @@ public sealed record UploadedPicture(string Id, int Width, int Height, FocalPoin
     /// <summary>The alternative text in the file's metadata.</summary>
     public string? Alt { get; init; }
 
+    /// <summary>
+    /// The instructions in the file's metadata, where agencies write embargoes. Read them before you use the picture.
+    /// </summary>
+    public string? Instructions { get; init; }
+
     /// <summary>True if the picture moves in articles; absent for a still.</summary>
     public bool? IsAnimated { get; init; }
 

@@ -15,4 +15,7 @@ public sealed record PictureAttachResult(Article Article, Task? PendingPictures,
 
     /// <summary>One sentence for each picture that Storage has not taken, for a caller that gives up on them.</summary>
     public IReadOnlyList<string> Unstored { get; init; } = [];
+
+    /// <summary>The instructions in the files of the fetched pictures.</summary>
+    public IReadOnlyList<string> Instructions { get; init; } = [];
 }

@@ -49,7 +49,8 @@ public sealed partial class PictureAttacher(
         Article article,
         CancellationToken cancellation,
         MediumLookup? lookup = null,
-        TimeSpan extraWait = default
+        TimeSpan extraWait = default,
+        PhotoHold hold = PhotoHold.Embargoed
     )
     {
         lookup ??= new(library, CancellationToken.None);
@@ -100,17 +101,39 @@ public sealed partial class PictureAttacher(
             Audio = AudioSizes.Add(article, found),
             Videos = [.. article.Videos.Select(video => VideoCaptions.AddTexts(video, fetched))],
         };
-        var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
+        var rest = WithoutKilled(captioned, killed);
+        var illustrated = WithMedia(rest, media);
+        // The library gets held photos too, because an editor publishes them from there.
         if (attached is not null)
-            await attached(illustrated, media.Values, cancellation);
+            await attached(illustrated, imported.Values.Where(one => one.Medium is not null), cancellation);
+        var held = imported.Where(one => IsHeld(one.Value.Instructions, article, hold)).ToDictionary();
+        if (held.Count > 0)
+            illustrated = WithMedia(rest, media.Where(one => !held.ContainsKey(one.Key)).ToDictionary());
         var unstored = imported.Where(one => one.Value.ShouldRetry).Select(one => one.Key).ToList();
         return new PictureAttachResult(illustrated, unstored is [] ? pending : all, ShouldRetry: unstored is not [])
         {
             Unstored = unstored.ConvertAll(key =>
                 $"The picture {key} was left out. It could not be stored. Send the article again."
             ),
-            Changes = [.. DescribeMissing(article, imported), .. DescribeCaptions(article, texts)],
+            Changes =
+            [
+                .. DescribeMissing(article, imported),
+                .. held.Select(one =>
+                    $"The picture {one.Key} was left out. Its instructions may be an embargo: "
+                    + $"“{one.Value.Instructions}” An editor can add it from the media library."
+                ),
+                .. DescribeCaptions(article, texts),
+            ],
+            Instructions = [.. imported.Values.Select(one => one.Instructions).OfType<string>().Distinct()],
         };
+    }
+
+    private bool IsHeld(string? instructions, Article article, PhotoHold hold)
+    {
+        if (instructions is null || hold == PhotoHold.None)
+            return false;
+        var shown = new[] { time.GetUtcNow(), article.Embargo ?? default }.Max();
+        return hold == PhotoHold.All || PhotoInstructions.MayEmbargo(instructions, article.FirstPublished, shown);
     }
 
     /// <summary>Adds the masters that Storage has under the ids that the article names. Nothing is fetched.</summary>

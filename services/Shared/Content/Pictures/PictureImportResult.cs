@@ -10,4 +10,7 @@ public sealed record PictureImportResult(Medium? Medium, string? Reason = null, 
 {
     /// <summary>Whether the picture was killed. The article must then not show it at all.</summary>
     public bool IsKilled { get; init; }
+
+    /// <summary>The instructions in a fetched file; null if it has none, or was found by its id.</summary>
+    public string? Instructions { get; init; }
 }

@@ -206,7 +206,8 @@ public sealed partial class PictureImporter(
                     limits.DecodingPerSource,
                     CancellationToken.None
                 );
-            return (CreateResult(medium), isUsedUp);
+            var instructions = medium.Ok ? new PictureTags(fetched.Value!.Content).Instructions : null;
+            return (CreateResult(medium) with { Instructions = instructions }, isUsedUp);
         }
         // The fetcher and the decoder return problems as values. An exception means that Storage cannot be reached, or
         // a bug.

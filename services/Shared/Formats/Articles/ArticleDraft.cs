@@ -153,6 +153,9 @@ public sealed record ArticleDraft
     /// <summary>Notes that the document marks as being for editors, in plain text. Readers never get them.</summary>
     public IReadOnlyList<string> EditorNotes { get; init; } = [];
 
+    /// <summary>The instructions in the photos that came with it as files.</summary>
+    public IReadOnlyList<string> PhotoInstructions { get; init; } = [];
+
     /// <summary>Other texts of the document in which a notice may stand, such as lines above the headline.</summary>
     public IReadOnlyList<string> OtherTexts { get; init; } = [];
 

@@ -17,6 +17,12 @@ public sealed record EmbargoNotice(DateTimeOffset? End, bool IsAboutText, bool I
 
     private const int MaxWordsBeforeUntil = 4;
 
+    /// <summary>
+    /// Most time by which an inexact <see cref="End"/> is early. A missing time may be the end of its day, and a
+    /// missing zone up to 26 hours later than ours.
+    /// </summary>
+    public static readonly TimeSpan MaxMisreading = TimeSpan.FromHours(50);
+
     /// <summary>Whether it states date, time and zone. Otherwise <see cref="End"/> is only our reading.</summary>
     public bool IsExact { get; init; }
 
