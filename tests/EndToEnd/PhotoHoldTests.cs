@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Net.Http.Headers;
+using System.Text;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.Unit.Pictures;
 using Xunit;
@@ -49,6 +51,9 @@ public abstract class PhotoHoldTests(TestSite site) : IAsyncLifetime
 
         Assert.Equal(isShown, await HasPhotoAsync(story.Id));
         Assert.Equal(!isShown, (await story.ReadAsync()).Text.Contains("may be an embargo", StringComparison.Ordinal));
+        using var editor = await NewsroomClient.CreateAsync(site);
+        var overview = await editor.GetPageAsync("/newsroom/articles/" + story.Id);
+        Assert.Equal(!isShown, overview.Contains("may be an embargo", StringComparison.Ordinal));
         var library = await story.SendAsync("GET /api/media?q=" + story.Marker);
         Assert.Contains(instructions, library.Text);
     }
@@ -66,14 +71,54 @@ public abstract class PhotoHoldTests(TestSite site) : IAsyncLifetime
         Assert.False(await HasPhotoAsync(story.Id));
     }
 
-    [Fact]
-    public async Task A_photo_stays_with_a_story_that_is_under_the_same_embargo()
+    [Theory]
+    [InlineData("editor")]
+    [InlineData("inbox")]
+    [InlineData("source")]
+    public async Task A_photo_waits_with_a_story_under_the_same_embargo_and_stays_behind_if_that_is_lifted(string by)
     {
         Serve(Embargo);
-
         await story.SendWireAsync(new { body_html = CreateBody(), embargoed = "2071-05-17T10:00:00Z" });
-
         Assert.NotNull((await story.ReadAsync())["article.pictures.0.mediaId"]);
+
+        if (by == "editor")
+            Assert.Contains("without it", (await story.SendAsync("PATCH", """{"embargo":null}""")).Text);
+        else if (by == "source")
+            await story.SendWireAsync(new { body_html = CreateBody(), embargoed = site.Now.AddHours(-1) });
+        else
+        {
+            await story.SendWireAsync(new { body_html = CreateBody() });
+            await story.ReadAsync();
+            await story.SendAsync("POST /proposals/embargo/take");
+        }
+
+        Assert.False(await HasPhotoAsync(story.Id));
+    }
+
+    [Fact]
+    public async Task A_photo_comes_out_on_time_with_a_story_under_the_same_embargo()
+    {
+        var end = site.Now.AddMinutes(2);
+        end = end.AddTicks(-(end.Ticks % TimeSpan.TicksPerMinute));
+        Serve(string.Create(CultureInfo.InvariantCulture, $"EMBARGOED until {end:d MMMM yyyy HH:mm} GMT"));
+        await story.SendWireAsync(new { body_html = CreateBody(), embargoed = end });
+        Assert.NotNull((await story.ReadAsync())["article.pictures.0.embargo"]);
+
+        await site.AdvancePastAsync(end);
+
+        Assert.True(await HasPhotoAsync(story.Id));
+    }
+
+    [Fact]
+    public async Task Harmless_instructions_in_XMP_do_not_hide_an_embargo_in_IIM()
+    {
+        var xmp = TaggedPictures.Xmp("", "photoshop:Instructions='Editorial use only'");
+        photo = TaggedPictures.Create(xmp, TaggedPictures.Iim(Encoding.UTF8, (40, Embargo)));
+        isServed.SetResult();
+
+        await story.SendWireAsync(new { body_html = CreateBody() });
+
+        Assert.False(await HasPhotoAsync(story.Id));
     }
 
     [Fact]
@@ -188,6 +233,7 @@ public abstract class PhotoHoldTests(TestSite site) : IAsyncLifetime
         var page = await site.GetArticlePageAsync(id);
         Assert.NotNull(page);
         Assert.DoesNotContain(Address, page);
+        Assert.DoesNotContain(Address, await site.GetTextAsync("/feed.xml"));
         return page.Contains("alt=\"A harbour\"", StringComparison.Ordinal);
     }
 }

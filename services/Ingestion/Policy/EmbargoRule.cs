@@ -61,7 +61,8 @@ internal static class EmbargoRule
         {
             // Without an hour, only the end of the day cannot be too early.
             var reading = notice.IsOnlyDay ? notice.End + RestOfDay : notice.End;
-            return Suggest(draft, reading, $"The embargo notice does not state date, time and zone: {Quote(line)}");
+            var doubt = $"The embargo notice does not state date, time and zone, or has a wrong weekday: {Quote(line)}";
+            return Suggest(draft, reading, doubt);
         }
         if (notice.IsWholeLine)
             draft = Remove(line, draft);

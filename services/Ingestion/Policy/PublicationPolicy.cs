@@ -54,15 +54,20 @@ internal static class PublicationPolicy
     private static ArticleDraft ReadPhotos(ArticleDraft draft, DateTimeOffset now)
     {
         var shown = new[] { now, draft.Embargo ?? default }.Max();
-        var isHeld =
-            draft.Doubts.Count > 0
-            || draft.PhotoInstructions.Any(one => PhotoInstructions.MayEmbargo(one, draft.FirstPublished, shown));
-        return isHeld
-            ? draft with
+        if (draft.Doubts.Count > 0 || MayEmbargo(shown))
+            return draft with
             {
                 Doubts = [.. draft.Doubts, .. draft.PhotoInstructions.Select(PhotoInstructions.Describe).Distinct()],
+            };
+        return MayEmbargo(now)
+            ? draft with
+            {
+                Pictures = [.. draft.Pictures.Select(picture => picture with { Embargo = shown })],
             }
             : draft;
+
+        bool MayEmbargo(DateTimeOffset time) =>
+            draft.PhotoInstructions.Any(one => PhotoInstructions.MayEmbargo(one, draft.FirstPublished, time));
     }
 
     private static PolicyDecision ReadWords(ArticleDraft draft, AgencyProfile? profile, DateTimeOffset now)

@@ -48,6 +48,9 @@ internal static class ArticleVersioning
         var releaseTime = KeepsEmbargo(current, wanted, command, now)
             ? wanted.Article.Embargo!.Value.AddTicks(-1)
             : now;
+        // Whoever brings a story forward has not asked for that of its photos.
+        if (wanted.Article.Status == ArticleStatus.Published && !(wanted.Article.Embargo > releaseTime))
+            wanted = wanted with { Article = ArticlePictures.Remove(wanted.Article, picture => picture.Embargo > now) };
         var next = DateByRelease(current, SourceOrders.ApplyExpiry(wanted, now), releaseTime).Mask(releaseTime);
         string[] former = [.. current?.FormerPictures ?? [], .. command?.FormerPictures ?? []];
         var permitted = RestrictionRules.Apply(current?.Article, next.Article, command?.Original, former);

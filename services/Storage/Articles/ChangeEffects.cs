@@ -164,6 +164,8 @@ internal static class ChangeEffects
         if (before.Plans.FirstOrDefault(old => old.Id == plan?.Id && old.Problem is null) is { } replaced)
             yield return $"This text replaces the one that was planned for {replaced.Time:u}.";
 
+        if (after.IsPublic && plan is null && sent.Pictures.Max(picture => picture.Embargo) is { } end && end > now)
+            yield return $"A picture is under embargo until {end:u}, so the article has come out without it.";
         if (sent.UnpublishAt <= now)
             yield return $"Its unpublishAt was {sent.UnpublishAt:u}, so readers do not get the article.";
         if (after.IsRecalled && !before.IsRecalled)

@@ -44,6 +44,7 @@ internal static class LocalPictures
                             Height = copy.Height,
                             Colour = copy.Colour,
                             IsAnimated = copy.IsAnimated,
+                            Embargo = picture.Embargo ?? copy.Embargo,
                         }
                         : picture
                 ),
@@ -85,6 +86,7 @@ internal static class LocalPictures
                             Height = null,
                             Colour = null,
                             IsAnimated = null,
+                            Embargo = picture.Address is null ? picture.Embargo : null,
                         }
                     ),
             ],

@@ -126,9 +126,10 @@ internal sealed partial class LatePictureSender(
             },
             stopping
         );
-        var hasMore = ArticlePictures.CountFetched(result.Article) > late.Fetched;
+        // Feeds give the source's URL of a picture without a copy, so a held one must leave the article.
+        var isChanged = ArticlePictures.CountFetched(result.Article) > late.Fetched || result.HasHeldPhoto;
         // Resolved late, because the outbox needs this class.
-        if (hasMore && await IsNewestAsync(late.ArticleId, pending.Fingerprint, stopping))
+        if (isChanged && await IsNewestAsync(late.ArticleId, pending.Fingerprint, stopping))
             await services
                 .GetRequiredService<Outbox>()
                 .AcceptWithPicturesAsync(pending with { Article = result.Article }, stopping);

@@ -78,9 +78,10 @@ internal sealed class DraftChecker(
         }
         if (draft.State == DraftState.Binned)
             return check with { Checklist = [new(text["check.binned"], null, true)] };
+        // An unchanged story that is scheduled can still be brought forward.
+        check = check with { Holds = [.. check.Holds, .. ListInstructions(files, check)] };
         if (!check.IsChanged)
             return check with { Checklist = [] };
-        check = check with { Holds = [.. check.Holds, .. ListInstructions(files, check)] };
         if (check.Current is null)
             result["guid"] = GetGuid(draft);
         return check.Checklist.Any(item => item.IsRequired) ? check : await AddDryRunAsync(check, result);

@@ -367,6 +367,7 @@ public static class ArticleNormalizer
             MediaId = Rendition.IsMediumId(picture.MediaId) ? picture.MediaId : null,
             Colour = null,
             IsAnimated = null,
+            Embargo = picture.Embargo?.ToUniversalTime().TruncateToMilliseconds(),
             Focus = picture.Focus is { X: >= 0 and <= 1, Y: >= 0 and <= 1 } ? picture.Focus : null,
         };
         return clean.Address is not null || clean.MediaId is not null || (!given && clean.Caption is not null)

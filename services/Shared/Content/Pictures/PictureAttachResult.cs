@@ -18,4 +18,7 @@ public sealed record PictureAttachResult(Article Article, Task? PendingPictures,
 
     /// <summary>The instructions in the files of the fetched pictures.</summary>
     public IReadOnlyList<string> Instructions { get; init; } = [];
+
+    /// <summary>Whether a photo was taken out of the article because of its instructions.</summary>
+    public bool HasHeldPhoto { get; init; }
 }

@@ -101,39 +101,24 @@ public sealed partial class PictureAttacher(
             Audio = AudioSizes.Add(article, found),
             Videos = [.. article.Videos.Select(video => VideoCaptions.AddTexts(video, fetched))],
         };
-        var rest = WithoutKilled(captioned, killed);
-        var illustrated = WithMedia(rest, media);
+        var illustrated = WithMedia(WithoutKilled(captioned, killed), media);
         // The library gets held photos too, because an editor publishes them from there.
         if (attached is not null)
             await attached(illustrated, imported.Values.Where(one => one.Medium is not null), cancellation);
-        var held = imported.Where(one => IsHeld(one.Value.Instructions, article, hold)).ToDictionary();
-        if (held.Count > 0)
-            illustrated = WithMedia(rest, media.Where(one => !held.ContainsKey(one.Key)).ToDictionary());
+        var instructions = imported
+            .Where(one => one.Value.Instructions is not null)
+            .ToDictionary(one => one.Key, one => one.Value.Instructions!);
+        (illustrated, var held) = PhotoInstructions.Apply(illustrated, instructions, hold, time.GetUtcNow());
         var unstored = imported.Where(one => one.Value.ShouldRetry).Select(one => one.Key).ToList();
         return new PictureAttachResult(illustrated, unstored is [] ? pending : all, ShouldRetry: unstored is not [])
         {
             Unstored = unstored.ConvertAll(key =>
                 $"The picture {key} was left out. It could not be stored. Send the article again."
             ),
-            Changes =
-            [
-                .. DescribeMissing(article, imported),
-                .. held.Select(one =>
-                    $"The picture {one.Key} was left out. Its instructions may be an embargo: "
-                    + $"“{one.Value.Instructions}” An editor can add it from the media library."
-                ),
-                .. DescribeCaptions(article, texts),
-            ],
-            Instructions = [.. imported.Values.Select(one => one.Instructions).OfType<string>().Distinct()],
+            Changes = [.. DescribeMissing(article, imported), .. held, .. DescribeCaptions(article, texts)],
+            Instructions = [.. instructions.Values.Distinct()],
+            HasHeldPhoto = held.Count > 0,
         };
-    }
-
-    private bool IsHeld(string? instructions, Article article, PhotoHold hold)
-    {
-        if (instructions is null || hold == PhotoHold.None)
-            return false;
-        var shown = new[] { time.GetUtcNow(), article.Embargo ?? default }.Max();
-        return hold == PhotoHold.All || PhotoInstructions.MayEmbargo(instructions, article.FirstPublished, shown);
     }
 
     /// <summary>Adds the masters that Storage has under the ids that the article names. Nothing is fetched.</summary>

@@ -43,10 +43,17 @@ public sealed class PictureTags
     public string Device => string.Join(' ', [.. exif[0x010F], .. exif[0x0110], .. exif[0x0131]]);
 
     /// <summary>The field in which agencies write embargoes and restrictions.</summary>
-    public string? Instructions =>
-        List(Photoshop + "Instructions", 40).FirstOrDefault() is { } text && !IsTrackingCode(text)
-            ? PlainText.ToLine(text, MaxText)
-            : null;
+    public string? Instructions
+    {
+        get
+        {
+            // A program may have changed only one of XMP and IIM, and IIM cuts a long text short.
+            var texts = List(Photoshop + "Instructions", 40).Where(text => !IsTrackingCode(text)).Distinct().ToList();
+            var whole = texts.Where(text => !texts.Exists(other => other.Length > text.Length && other.Contains(text)));
+            var lines = whole.Select(text => PlainText.ToLine(text, MaxText / 2));
+            return PlainText.ToLine(string.Join(PhotoInstructions.Separator, lines), MaxText);
+        }
+    }
 
     /// <summary>The texts of a field, by its XMP property, its IIM dataset and its Exif tag, in this order.</summary>
     public IEnumerable<string> List(XName property, int dataset = -1, int tag = -1) =>

@@ -44,6 +44,13 @@ public sealed record Picture : ExtensibleRecord
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsAnimated { get; init; }
 
+    /// <summary>
+    /// Time before which readers must not get it. An article that comes out earlier loses it. The site sets it if the
+    /// photo's instructions may be an embargo that ends with the article's.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? Embargo { get; init; }
+
     /// <summary>The point that no crop may cut off, if known.</summary>
     public FocalPoint? Focus { get; init; }
 
