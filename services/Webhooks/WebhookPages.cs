@@ -162,5 +162,6 @@ internal static class WebhookPages
         );
 
     // The rest of the URL often holds a token, which must stay out of the audit log.
-    private static string GetName(WebhookReport webhook) => webhook.Label ?? new Uri(webhook.Address).Host;
+    /// <summary>The name in the audit log. The rest of a URL may be a secret.</summary>
+    public static string GetName(WebhookReport webhook) => webhook.Label ?? new Uri(webhook.Address).Host;
 }

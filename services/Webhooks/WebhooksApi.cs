@@ -16,6 +16,7 @@ internal static class WebhooksApi
             .WithSummary("List the webhooks")
             .WithDescription("The oldest comes first, and paused ones are included. Secrets are never shown here.");
         api.MapPost("/webhooks", AddAsync)
+            .Audit("webhook.added")
             .ReturnsSecret()
             .Accepts<WebhookSettings>("application/json")
             .WithSummary("Add a webhook; only this response shows its secret")
@@ -26,6 +27,7 @@ internal static class WebhooksApi
             )
             .ProducesProblem(400);
         api.MapDelete("/webhooks/{id}", RemoveAsync)
+            .Audit("webhook.removed")
             .WithSummary("Remove a webhook")
             .WithDescription("It gets no further messages, and its log can no longer be read.")
             .ProducesProblem(404);
@@ -71,6 +73,8 @@ internal static class WebhooksApi
                 Idempotency.FindId(request.HttpContext)
             )
             : settings.Problem;
+        if (added.Ok)
+            ApiAudit.NameSubject(request, WebhookPages.GetName(added.Value));
         return added.Ok
             ? TypedResults.Created($"/api/webhooks/{added.Value.Id}", added.Value)
             : added.Problem.ToHttpResult();
@@ -78,12 +82,17 @@ internal static class WebhooksApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string id,
+        HttpRequest request,
         WebhookService webhooks,
         CancellationToken cancellation
-    ) =>
-        (await webhooks.RemoveAsync(id, cancellation)).Problem is { } problem
-            ? problem.ToHttpResult()
-            : TypedResults.NoContent();
+    )
+    {
+        var removed = await webhooks.RemoveAsync(id, cancellation);
+        if (!removed.Ok)
+            return removed.Problem.ToHttpResult();
+        ApiAudit.NameSubject(request, WebhookPages.GetName(removed.Value));
+        return TypedResults.NoContent();
+    }
 
     private static async Task<Results<Ok<List<WebhookMessageReport>>, ProblemHttpResult>> ListMessagesAsync(
         string id,

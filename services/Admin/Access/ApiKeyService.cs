@@ -132,6 +132,13 @@ internal sealed partial class ApiKeyService(
         );
     }
 
+    /// <summary>The label and the id of a key, for the audit log.</summary>
+    public async Task<string> DescribeAsync(string id)
+    {
+        var key = (await store.ListAsync(CancellationToken.None)).FirstOrDefault(key => key.ShortId() == id);
+        return $"{key?.Label} {id}".Trim();
+    }
+
     /// <summary>Removes a key and ends its sessions, in all processes at once; or the problem that keeps it.</summary>
     public async Task<Problem?> RemoveAsync(string id, CancellationToken cancellation)
     {

@@ -21,6 +21,7 @@ internal static class KeysApi
                     + "first."
             );
         api.MapPost("/keys", PostAsync)
+            .Audit("key.added")
             .RunsAtMostOnce()
             .ReturnsSecret()
             .Accepts<KeySettings>("application/json")
@@ -33,6 +34,7 @@ internal static class KeysApi
             .ProducesProblem(400)
             .ProducesProblem(409);
         api.MapDelete("/keys/{id}", DeleteAsync)
+            .Audit("key.removed")
             .WithSummary("Remove an API key; it loses access at once, and its sessions end")
             .WithDescription(
                 "The response is 409 for the key from the configuration. Without such a key, it is also 409 for the "
@@ -57,6 +59,8 @@ internal static class KeysApi
                 request.HttpContext.RequestAborted
             )
             : settings.Problem;
+        if (added.Ok)
+            ApiAudit.NameSubject(request, await keys.DescribeAsync(added.Value.Id));
         request.HttpContext.Response.Headers.CacheControl = "no-store";
         return added.Ok
             ? TypedResults.Created($"/api/keys/{added.Value.Id}", added.Value)
@@ -65,7 +69,14 @@ internal static class KeysApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
+        HttpRequest request,
         ApiKeyService keys,
         CancellationToken cancellation
-    ) => await keys.RemoveAsync(id, cancellation) is { } problem ? problem.ToHttpResult() : TypedResults.NoContent();
+    )
+    {
+        ApiAudit.NameSubject(request, await keys.DescribeAsync(id));
+        return await keys.RemoveAsync(id, cancellation) is { } problem
+            ? problem.ToHttpResult()
+            : TypedResults.NoContent();
+    }
 }

@@ -28,14 +28,17 @@ internal static class KeyPages
             request.Aborted
         );
         if (added.Ok)
-            request.Record("key.added", $"{form["label"]} {added.Value.Id}".Trim());
+            request.Record("key.added", await keys.DescribeAsync(added.Value.Id));
         return await ListAsync(request, keys, added.Problem, added.Value);
     }
 
-    private static async Task<IResult> RemoveAsync(string id, OpsRequest request, ApiKeyService keys) =>
-        await keys.RemoveAsync(id, request.Aborted) is { } problem
+    private static async Task<IResult> RemoveAsync(string id, OpsRequest request, ApiKeyService keys)
+    {
+        var name = await keys.DescribeAsync(id);
+        return await keys.RemoveAsync(id, request.Aborted) is { } problem
             ? await ListAsync(request, keys, problem)
-            : request.Finish("keys", "key.removed", id);
+            : request.Finish("keys", "key.removed", name);
+    }
 
     private static async Task<IResult> ListAsync(
         OpsRequest request,

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Layout;
@@ -49,7 +50,7 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
     {
         try
         {
-            await next(context);
+            await (HttpMethods.IsGet(context.Request.Method) ? next(context) : HangUp.IgnoreAsync(context, next));
             return null;
         }
         catch (DiskFullException) when (!context.Response.HasStarted)

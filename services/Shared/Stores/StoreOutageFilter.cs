@@ -1,3 +1,4 @@
+using Broadsheet.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -35,10 +36,12 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor, DatabaseRequests? 
     private async Task HandleRequestAsync(HttpContext context, RequestDelegate next)
     {
         var clientGone = context.RequestAborted;
-        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(clientGone);
+        using var away = new CancellationTokenSource();
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(clientGone, away.Token);
         // A write that is under way waits for the database. A read, such as the search page, may do without it.
         var patience = monitor.IsAway || HttpMethods.IsGet(context.Request.Method) ? Patience : TimeSpan.Zero;
-        using var outage = monitor.OutageToken.Register(() => cancellation.CancelAfter(patience));
+        using var outage = monitor.OutageToken.Register(() => away.CancelAfter(patience));
+        context.Features.Set(new HangUp.ServerCancellation(away.Token));
         context.RequestAborted = cancellation.Token;
         var isCancelled = false;
         monitor.BeginRequest();

@@ -1,7 +1,7 @@
 namespace Broadsheet.Contracts;
 
 /// <summary>A key has done something that belongs in the audit log. It has no words of an article.</summary>
-[SentBy("Admin", "Audience", "Ingestion", "Publication", "Social")]
+[SentBy("Admin", "Audience", "Ingestion", "Publication", "Social", "Webhooks")]
 public sealed record ActPerformed
 {
     /// <summary>Identifies the act, and sorts by its time.</summary>
@@ -10,7 +10,7 @@ public sealed record ActPerformed
     /// <summary>The kind of act, such as <c>article.killed</c>.</summary>
     public required string Action { get; init; }
 
-    /// <summary>Id of the article or picture; null for the settings.</summary>
+    /// <summary>Id of the article or picture, or the name of a key or webhook; null for the settings.</summary>
     public string? SubjectId { get; init; }
 
     /// <summary>Id of the key.</summary>
