@@ -24,6 +24,9 @@ internal sealed class AuditLog(DocumentCollection<AuditEntry> entries, TimeProvi
             await entries.ChangeAsync(entry.Id, known => known with { Url = to }, default);
     }
 
+    /// <summary>Adds an entry, unless one with its id is there.</summary>
+    public Task RecordOnceAsync(AuditEntry entry) => entries.TryAddAsync(entry, CancellationToken.None);
+
     /// <summary>Records an act that was done, also if its request is cancelled meanwhile.</summary>
     public Task RecordAsync(Actor actor, string action, string? subject = null, string? url = null)
     {

@@ -19,6 +19,7 @@ internal sealed class BulkRunner(
     DraftPublisher publisher,
     SiteChecklist checklist,
     StoredArticles articles,
+    BulkForecast forecast,
     Actor actor,
     UiText text,
     TimeProvider time
@@ -61,7 +62,9 @@ internal sealed class BulkRunner(
             return new(target.Row, false, text[obstacle]);
         try
         {
-            return isTrial ? new(target.Row, true) : await target.Apply();
+            if (!isTrial)
+                return await target.Apply();
+            return order.Action.Name == "publish" ? await target.Forecast() : new(target.Row, true);
         }
         catch (OutageException outage)
         {
@@ -74,12 +77,15 @@ internal sealed class BulkRunner(
         {
             ["draft", var id, var seen] when int.TryParse(seen, CultureInfo.InvariantCulture, out var version) => (
                 await drafts.FindAsync(id, cancellation)
-            ).Then<Target>(draft => new Target(DeskRow.FromDraft(draft), () =>
-                ApplyToDraftAsync(draft, version, order, cancellation)
+            ).Then<Target>(draft => new Target(
+                DeskRow.FromDraft(draft),
+                () => ApplyToDraftAsync(draft, version, order, cancellation),
+                () => forecast.DescribeAsync(draft)
             )),
             ["article", var id, var seen] => (await articles.FindAsync(id)).Then<Target>(current => new Target(
                 DeskRow.FromArticle(current),
-                () => ApplyToArticleAsync(current, seen, order)
+                () => ApplyToArticleAsync(current, seen, order),
+                () => forecast.DescribeAsync(current)
             )),
             _ => new Problem(text["error.notFound"]),
         };
@@ -88,8 +94,7 @@ internal sealed class BulkRunner(
     {
         var action = (order.Action.Name, current.State) switch
         {
-            ("publish", ArticleStates.Embargoed) => ArticleAction.PublishNow,
-            ("publish", _) => ArticleAction.Republish,
+            ("publish", _) => ArticleAction.Publish(current.State),
             ("unpublish", ArticleStates.Embargoed) => ArticleAction.Unschedule,
             ("unpublish", _) => ArticleAction.Unpublish(null),
             ("topic", _) => ArticleAction.AddTopic(current.Article, order.Topic!),
@@ -150,10 +155,10 @@ internal sealed class BulkRunner(
             { Outcome: "published" } report => new(row, true, report.Notice),
             var report => new(
                 row,
-                report.Outcome is "scheduled" or "accepted",
+                report.Outcome is "scheduled" or "accepted" or PublishOutcomes.Pending,
                 ChangeReport.JoinNotices(text["bulk.outcome." + report.Outcome], report.Notice)
             ),
         };
 
-    private sealed record Target(DeskRow Row, Func<Task<BulkOutcome>> Apply);
+    private sealed record Target(DeskRow Row, Func<Task<BulkOutcome>> Apply, Func<Task<BulkOutcome>> Forecast);
 }

@@ -8,7 +8,11 @@ internal static class DeskRegistration
 {
     public static void AddDesk(this WebApplicationBuilder builder)
     {
-        builder.Services.AddScoped<ArchiveSearch>().AddScoped<DeskLists>().AddScoped<BulkRunner>();
+        builder
+            .Services.AddScoped<ArchiveSearch>()
+            .AddScoped<DeskLists>()
+            .AddScoped<BulkRunner>()
+            .AddScoped<BulkForecast>();
         builder.Services.AddScoped<DeskPages>().AddScoped<Palette>();
     }
 

@@ -110,6 +110,9 @@ public sealed record Draft : ExtensibleRecord, IDocument
     /// <summary>Number of saves. A save is accepted only on top of the newest one.</summary>
     public int Version { get; init; }
 
+    /// <summary>Number of times that it was published or scheduled.</summary>
+    public int Publications { get; init; }
+
     /// <summary>The content as JSON of the article API, see <see cref="DraftArticle"/>.</summary>
     public string Article { get; init; } = "{}";
 

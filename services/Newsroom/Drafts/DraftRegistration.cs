@@ -2,6 +2,7 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Api;
+using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Site.Pictures;
@@ -25,6 +26,9 @@ internal static class DraftRegistration
         services.AddScoped<DraftOpener>().AddScoped<DraftSync>().AddScoped<DraftChecker>().AddScoped<DraftPublisher>();
         services.AddScoped<DraftPreview>().AddScoped<DraftMail>().AddScoped<DraftSections>().AddJob<DraftUpkeep>();
         services.AddScoped<DraftHistory>().AddScoped<DraftSchedule>().AddScoped<SiteChecklist>();
+        services.AddDocuments(NewsroomService.Name, StoredOrder.Schema);
+        services.AddSingleton<OrderStore>().AddScoped<OrderRunner>().AddScoped<StepRunner>().AddJob<OrderFinisher>();
+        services.AddScoped<PublishGuard>().AddScoped<ArticleSender>().AddScoped<DraftMarker>();
         services.AddScoped<PublishFronts>();
         services.AddScoped<DraftNotifier>().AddScoped<DraftInput>();
         services

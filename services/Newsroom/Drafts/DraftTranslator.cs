@@ -35,6 +35,9 @@ internal sealed class DraftTranslator(
             return new Problem(text["translate.error.state"], StatusCodes.Status409Conflict);
         if (!Translations.ListLanguages(site.Value, DraftArticle.GetText(article["language"])).Contains(language))
             return new Problem(text["translate.error.language"]);
+        // The story may have the language already, as the original or as another of its translations.
+        if (DraftArticle.GetOriginal(article) is not null)
+            return new Problem(text["translate.error.translation"], StatusCodes.Status409Conflict);
         var stored = await api.Articles.ListAsync(new(1) { TranslationOf = original.Id, Language = language });
         if (!stored.Ok)
             return stored.Problem;

@@ -6,6 +6,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Planning;
 
@@ -15,6 +16,7 @@ namespace Broadsheet.Newsroom.Drafts;
 internal sealed class DraftWorkflow(
     DraftStore store,
     DraftSchedule schedule,
+    OrderStore orders,
     IngestionClient api,
     IngestionClientFactory clients,
     Actor actor,
@@ -111,6 +113,8 @@ internal sealed class DraftWorkflow(
         if (state is DraftState.Binned or DraftState.Returned)
         {
             var allowed = (await store.FindAsync(id, cancellation)).Then(draft => Check(draft, state));
+            if (allowed.Ok && await orders.ListAsync(id) is [_, ..])
+                return new Problem(text["order.unfinished"], StatusCodes.Status409Conflict);
             if ((allowed.Problem ?? await schedule.ApplyChoiceAsync(allowed.Value!, stopsSchedule)) is { } problem)
                 return problem;
         }

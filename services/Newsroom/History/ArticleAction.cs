@@ -14,23 +14,41 @@ internal sealed record ArticleAction(
     string? State = null
 )
 {
+    /// <summary>Gives the time at which something comes out, null for now. Null if it sets no such time.</summary>
+    public Func<Article, DateTimeOffset?>? GetRelease { get; init; }
+
+    /// <summary>Whether the person has confirmed that a translation comes out before its original.</summary>
+    public bool MayPrecedeOriginal { get; init; }
+
     /// <summary>Publishes an unpublished article again. An embargo that it has still holds.</summary>
     public static ArticleAction Republish { get; } =
-        new("republished", (api, id, seen) => api.SetStatusAsync(id, ArticleStatus.Published, null, seen), Withdrawn);
+        new("republished", (api, id, seen) => api.SetStatusAsync(id, ArticleStatus.Published, null, seen), Withdrawn)
+        {
+            GetRelease = article => article.Embargo,
+        };
 
     public static ArticleAction PublishNow { get; } =
-        new("publishedNow", (api, id, seen) => api.SetEmbargoAsync(id, null, seen), Embargoed);
+        new("publishedNow", (api, id, seen) => api.SetEmbargoAsync(id, null, seen), Embargoed)
+        {
+            GetRelease = _ => null,
+        };
 
     public static ArticleAction Unschedule { get; } =
         new("unscheduled", (api, id, seen) => api.UnscheduleAsync(id, seen), Embargoed);
 
     public static ArticleAction Revive { get; } = new("revived", (api, id, seen) => api.ReviveAsync(id, seen), Killed);
 
+    /// <summary>The action that brings out an article in a state.</summary>
+    public static ArticleAction Publish(string state) => state == Embargoed ? PublishNow : Republish;
+
     public static ArticleAction Unpublish(string? reason) =>
         new("unpublished", (api, id, seen) => api.SetStatusAsync(id, ArticleStatus.Withdrawn, reason, seen), Published);
 
     public static ArticleAction Reschedule(DateTimeOffset time) =>
-        new("rescheduled", (api, id, seen) => api.SetEmbargoAsync(id, time, seen), Embargoed);
+        new("rescheduled", (api, id, seen) => api.SetEmbargoAsync(id, time, seen), Embargoed)
+        {
+            GetRelease = _ => time,
+        };
 
     public static ArticleAction ChangeSection(string section) =>
         new("moved", (api, id, seen) => api.SetSectionAsync(id, section, seen));
@@ -42,7 +60,7 @@ internal sealed record ArticleAction(
         new("alerted", (api, id, seen) => api.SetAlertAsync(id, alert, seen), Published);
 
     public static ArticleAction MovePlan(string plan, DateTimeOffset time) =>
-        new("planMoved", (api, id, seen) => api.MovePlanAsync(id, plan, time, seen));
+        new("planMoved", (api, id, seen) => api.MovePlanAsync(id, plan, time, seen)) { GetRelease = _ => time };
 
     public static ArticleAction CancelPlan(string plan) =>
         new("planCancelled", (api, id, seen) => api.CancelPlanAsync(id, plan, seen));

@@ -6,6 +6,9 @@ public sealed record Feedback(string Tone, string Message)
     /// <summary>Name of the form that was rejected.</summary>
     public string? Action { get; init; }
 
+    /// <summary>The field that the message is about; null if it is about the whole form.</summary>
+    public string? Field { get; init; }
+
     /// <summary>The fields of that form, so that nothing typed is lost.</summary>
     public IFormCollection? Form { get; init; }
 

@@ -73,7 +73,9 @@ internal sealed class HistoryPages(
         var found = await stored.FindAsync(id);
         if (found.Value is not { } current)
             return await RejectAsync(null, name, form, found.Problem!);
-        var action = forms.Read(name, form, current.Article);
+        var action = forms
+            .Read(name, form, current.Article)
+            .Then<ArticleAction>(read => read with { MayPrecedeOriginal = form.ContainsKey(ReleaseCheck.AheadField) });
         var outcome = action.Ok ? await stored.ApplyAsync(current, form["seen"], action.Value) : action.Problem;
         if (outcome.Value is not { } done)
             return await RejectAsync(current, name, form, outcome.Problem!);
@@ -106,7 +108,12 @@ internal sealed class HistoryPages(
     {
         if (current is null)
             return PageResults.Error(problem);
-        var rejection = new Feedback("bad", problem.Detail) { Action = name, Form = form };
+        var rejection = new Feedback("bad", problem.Detail)
+        {
+            Action = name,
+            Field = problem.Field,
+            Form = form,
+        };
         var page =
             name == "kill" && current.State != ArticleStates.Killed
                 ? PageResults.Render<KillPage>(new { Current = current, Feedback = rejection }, problem.Status)

@@ -22,7 +22,11 @@ internal static class HistoryRoutes
     ];
 
     public static void AddHistory(this WebApplicationBuilder builder) =>
-        builder.Services.AddScoped<StoredArticles>().AddScoped<ActionForms>().AddScoped<HistoryPages>();
+        builder
+            .Services.AddScoped<StoredArticles>()
+            .AddScoped<ReleaseCheck>()
+            .AddScoped<ActionForms>()
+            .AddScoped<HistoryPages>();
 
     public static void MapHistory(this RouteGroupBuilder pages)
     {

@@ -8,7 +8,13 @@ using Broadsheet.Site.Terms;
 namespace Broadsheet.Newsroom.History;
 
 /// <summary>Reads stored articles, and changes them if they are still as the person has seen them.</summary>
-internal sealed class StoredArticles(IngestionClient api, Actor actor, AuditLog audit, UiText text)
+internal sealed class StoredArticles(
+    IngestionClient api,
+    ReleaseCheck releases,
+    Actor actor,
+    AuditLog audit,
+    UiText text
+)
 {
     private const int IdLength = 16;
 
@@ -53,15 +59,19 @@ internal sealed class StoredArticles(IngestionClient api, Actor actor, AuditLog 
             return Changed;
         if (!action.AppliesTo(current.State))
             return new Problem(text["history.already." + current.State], StatusCodes.Status409Conflict);
+        if (await releases.FindObstacleAsync(current, action) is { } obstacle)
+            return obstacle;
         var article = current.Article;
         var response = await action.Send(api.Articles, article.Id, article.Version);
         if (!response.Ok)
             return Translate(response.Problem);
         await audit.RecordAsync(actor, "article." + action.Name, article.Headline, current.Url);
-        var isStillHeld = action == ArticleAction.Republish && response.Value.State == ArticleStates.Embargoed;
+        var isStillHeld =
+            action.Name == ArticleAction.Republish.Name && response.Value.State == ArticleStates.Embargoed;
+        var notices = response.Value.ListNotices().Where(notice => notice.Code != ChangeNotice.AheadOfOriginal);
         return new ActionOutcome(
             isStillHeld ? "rescheduled" : action.Name,
-            ChangeReport.JoinNotices(isStillHeld ? text["history.stillHeld"] : null, response.Value.Notice)
+            ChangeReport.JoinNotices(isStillHeld ? text["history.stillHeld"] : null, ChangeNotice.Join(notices))
         );
     }
 

@@ -1,8 +1,8 @@
 using Broadsheet.Clients.Audience;
+using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
-using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
@@ -13,9 +13,9 @@ namespace Broadsheet.Newsroom.Newsletters;
 /// <summary>Mails an article that an editor has just published or scheduled.</summary>
 internal sealed class PublishMailer(
     AudienceClient audience,
+    IngestionClient api,
     MailRights rights,
     AuditLog audit,
-    Actor actor,
     UiText text,
     IOptions<SiteOptions> site
 )
@@ -27,20 +27,29 @@ internal sealed class PublishMailer(
             : rights.FindObstacle()
                 ?? (site.Value.FindNewsletter(newsletter) is null ? new(text["newsletters.unknown"]) : null);
 
-    /// <summary>Orders the mail, and returns a sentence about the outcome. The article is out either way.</summary>
-    public async Task<string> SendAsync(string newsletter, string articleId, DateTimeOffset? time, string? planId)
+    /// <summary>Orders the mail. Audience makes it follow whatever becomes of the article afterwards.</summary>
+    public async Task<Result<OrderProgress>> SendAsync(string newsletter, StepContext context)
     {
+        var progress = context.Progress;
+        var order = progress.PlanId is { } planId
+            ? new SendingOrder(newsletter, context.ArticleId, progress.Time?.AddMinutes(1)) { PlanId = planId }
+            : new SendingOrder(newsletter, context.ArticleId) { Embargo = progress.Time };
+        if (context.IsLate)
+        {
+            var article = (await api.Articles.FindAsync(context.ArticleId)).Value;
+            if (article is not { State: ArticleStates.Published or ArticleStates.Embargoed or null })
+                return new Problem(text["newsletters.notOrdered", text["order.overtaken"]]);
+            order = order with { Embargo = article.ReadArticle()?.Embargo ?? order.Embargo };
+        }
+        var ordered = await audience.SendAsync(order);
+        // An attempt whose response was lost has begun it.
+        var isOwn = context.IsLate && ordered.Problem?.Code == "sending.twice";
+        if (!ordered.Ok && !isOwn)
+            return new Problem(text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail]);
         var name = site.Value.FindNewsletter(newsletter)?.Name ?? newsletter;
-        var ordered = await audience
-            .SendAsync(
-                planId is not null
-                    ? new(newsletter, articleId, time?.AddMinutes(1)) { PlanId = planId }
-                    : new(newsletter, articleId) { Embargo = time }
-            )
-            .CatchOutageAsync();
-        if (!ordered.Ok)
-            return text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail];
-        await audit.RecordAsync(actor, "sending.ordered", name, $"/newsroom/articles/{articleId}");
-        return ordered.Value.IsOnHold ? text["newsletters.onHold"] : text["newsletters.alsoSent", name];
+        await audit.RecordAsync(context.Order, 1, "sending.ordered", name, $"/newsroom/articles/{context.ArticleId}");
+        return progress.AddNotices(
+            ordered.Value is { IsOnHold: true } ? text["newsletters.onHold"] : text["newsletters.alsoSent", name]
+        );
     }
 }

@@ -17,6 +17,7 @@ internal sealed class CalendarMover(
     DraftStore store,
     StoryPlanner planner,
     StoredArticles stored,
+    ReleaseCheck releases,
     IngestionClient api,
     Actor actor,
     UiText text,
@@ -54,17 +55,18 @@ internal sealed class CalendarMover(
             return new Problem(text["calendar.error.past", text.FormatTime(moved)]);
         if (listed!.SourceEmbargo is { } embargo && moved < embargo)
             return new Problem(text["calendar.error.embargo", text.FormatTime(embargo)]);
-        var end = new[] { current.Article.UnpublishAt, current.Article.Expires }.Min();
-        if (moved >= end)
-            return new Problem(text["calendar.error.expiry", text.FormatTime(end.Value)]);
-        return new PendingMove(entry, day, moved);
+        var move = new PendingMove(entry, day, moved);
+        var outcome = (await releases.DecideAsync(current, ToAction(move)))!;
+        if (outcome.MissedEnd is { } end)
+            return new Problem(text["calendar.error.expiry", text.FormatTime(end)]);
+        return move with { IsAheadOfOriginal = outcome.IsAheadOfOriginal };
     }
 
-    public Task<Result<ActionOutcome>> ApplyAsync(ArticleOverview current, PendingMove move)
-    {
-        var action = move.Entry.Key.Split(':') is ["change", _, var plan]
+    public Task<Result<ActionOutcome>> ApplyAsync(ArticleOverview current, PendingMove move) =>
+        stored.ApplyAsync(current, current.Seen, ToAction(move) with { MayPrecedeOriginal = move.IsAheadOfOriginal });
+
+    private static ArticleAction ToAction(PendingMove move) =>
+        move.Entry.Key.Split(':') is ["change", _, var plan]
             ? ArticleAction.MovePlan(plan, move.Time)
             : ArticleAction.Reschedule(move.Time);
-        return stored.ApplyAsync(current, current.Seen, action);
-    }
 }

@@ -6,6 +6,11 @@ namespace Broadsheet.Newsroom.Planning;
 /// <param name="Time">Its new time.</param>
 public sealed record PendingMove(CalendarEntry Entry, DateOnly Day, DateTimeOffset Time)
 {
-    /// <summary>The value that the confirmation sends back. It differs if either time has changed meanwhile.</summary>
-    public string Token => $"{Entry.Time!.Value.ToUnixTimeMilliseconds()}-{Time.ToUnixTimeMilliseconds()}";
+    /// <summary>Whether it is a translation that would come out before its original.</summary>
+    public bool IsAheadOfOriginal { get; init; }
+
+    /// <summary>The value that the confirmation sends back. It differs if the outcome has changed meanwhile.</summary>
+    public string Token => IsAheadOfOriginal ? Times + "-ahead" : Times;
+
+    private string Times => $"{Entry.Time!.Value.ToUnixTimeMilliseconds()}-{Time.ToUnixTimeMilliseconds()}";
 }

@@ -137,6 +137,7 @@ internal sealed partial class ArticleEditor(
     {
         if (current is null && lostVersions is not null)
             next = lostVersions.Skip(next);
+        next = ChangeIds.Record(current, next, cause);
         // Only with a new version, because the other services would not learn of a change without one.
         if (playbacks is not null && next.Article.Version != current?.Article.Version)
             next = next with { Article = await playbacks.AddToAsync(next.Article, cancellation) };

@@ -68,6 +68,7 @@ internal static class DeskRoutes
             WasPublic = stored.WasPublic,
             HasAssumedDate = stored.HasAssumedDate,
             TextVersion = stored.TextVersion,
+            ChangeIds = stored.ChangeIds,
             IsKeptByDesk = stored.IsKeptByDesk,
             IsWithdrawnBySource = stored.StatusBeforeOrder is not null,
             Proposals = CopyProposals.Count(stored),
@@ -124,12 +125,16 @@ internal static class DeskRoutes
         var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now(), edit.MergesPlans);
         var copies = DescribeCopies(records, before.Article, report.Plan is null ? after.Article : edit.Article, time);
         var restrictions = RestrictionRules.Describe(before.Article, after.Article, edit.Article);
+        var release = await ReleaseNotices.ListAsync(before, after, store, time.Now(), cancellation);
         return TypedResults.Ok(
             ToState(after, time.Now()) with
             {
                 Cleared = report.Cleared,
                 Plan = report.Plan,
-                Notices = ChangeNotice.Append([.. report.Notices ?? [], .. copies], [replacement, .. restrictions]),
+                Notices = ChangeNotice.Append(
+                    [.. report.Notices ?? [], .. copies, .. release],
+                    [replacement, .. restrictions]
+                ),
             }
         );
     }

@@ -33,7 +33,11 @@ internal sealed record PlannedChange : ExtensibleRecord
     /// <summary>The fields that the plan sets, whichever release made it.</summary>
     public IReadOnlyList<string> GetFields() => Fields ?? ArticleMerge.FindChanges(From, To);
 
-    public ListedPlan ToListed() => new(Id, Time, By, Note, GetFields(), To.Headline, Problem);
+    public ListedPlan ToListed()
+    {
+        var added = To.Notes.Where(note => !From.Notes.Any(note.IsSameAs)).ToList();
+        return new(Id, Time, By, Note, GetFields(), To.Headline, Problem) { Notes = added is [] ? null : added };
+    }
 
     /// <summary>
     /// An id for a new plan. Every write has its own revision, so no two plans of an article share one.

@@ -118,6 +118,9 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>See <see cref="ArticleTimeline.AppliedPlans"/>.</summary>
     public IReadOnlyList<string>? AppliedPlans { get; init; }
 
+    /// <summary>See <see cref="ArticleState.ChangeIds"/>.</summary>
+    public IReadOnlyList<string>? ChangeIds { get; init; }
+
     /// <summary>The version with the last edit, if later ones only pinned, linked or fetched pictures.</summary>
     public int? ContentVersion { get; init; }
 

@@ -60,6 +60,8 @@ public sealed class LostResponseTests
             var draft = await PostAsync(site, "/api/drafts", new { article });
             var published = await PostAsync(site, $"/api/drafts/{draft["id"]}/publish", new { newsletter = letter.Id });
             articles.Add((string)published["articleId"]!);
+            if ((string?)published["outcome"] == "pending")
+                await WaitForOrderAsync(site, draft);
             await PostAsync(
                 site,
                 $"/api/articles/{articles[^1]}/plans",
@@ -67,9 +69,7 @@ public sealed class LostResponseTests
             );
             await PostAsync(site, "/api/members", new { email = $"member{round}@example.org" });
             await crash;
-            // The response says so if Audience was down, and the desk then orders the mail on the article's page.
-            if (published["notice"]!.ToString().Contains("No mail was confirmed"))
-                await PostAsync(site, $"/api/drafts/{draft["id"]}/publish", new { newsletter = letter.Id });
+            await WaitForOrderAsync(site, draft);
         }
 
         Assert.Equal(Rounds, await CountAsync(site, "/api/drafts?view=mine", "drafts"));
@@ -88,6 +88,12 @@ public sealed class LostResponseTests
         // A mail that a crashing process had claimed counts as unknown, and is not sent again.
         Assert.InRange(mails.Count, 1, Rounds);
     }
+
+    // The newsroom itself finishes what a crash has left.
+    private static Task<TimeSpan> WaitForOrderAsync(TestSite site, JsonNode draft) =>
+        Poll.UntilAsync("the end of the order", async () =>
+            (await SendAsync(site, $"GET /api/drafts/{draft["id"]}/order")).Text.Contains("\"isUnfinished\":false")
+        );
 
     private static async Task CrashAsync(DistributedSite site, string service, int afterMilliseconds)
     {

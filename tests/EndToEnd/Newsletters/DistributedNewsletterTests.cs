@@ -97,7 +97,10 @@ public sealed partial class DistributedNewsletterTests
             $"/newsroom/api/drafts/{draft}/publish",
             new { newsletter = letter.Id }
         );
-        Assert.Contains("No mail was confirmed", (string)report["notice"]!);
+        Assert.Contains("still waiting", (string)report["notice"]!);
+        // Otherwise its mail would follow, and the caller counts those of one story.
+        var order = await letter.Desk.SendJsonAsync(HttpMethod.Delete, $"/newsroom/api/drafts/{draft}/order");
+        Assert.False((bool)order["isUnfinished"]!);
         Assert.Contains(
             "Subscribe",
             await site.GetTextAsync(await site.WaitForPathAsync((string)report["articleId"]!))

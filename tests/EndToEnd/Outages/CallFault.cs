@@ -10,4 +10,7 @@ public enum CallFault
 
     /// <summary>The call takes effect, and then fails.</summary>
     LostResponse,
+
+    /// <summary>The client of the marked request hangs up while the call is made.</summary>
+    HangUp,
 }

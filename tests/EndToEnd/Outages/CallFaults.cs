@@ -16,9 +16,13 @@ public sealed class CallFaults(Func<int> getPublicPort) : IStartupFilter
     public const string Header = "Test-Watched";
 
     private volatile string? trace;
+    private volatile CancellationTokenSource? connection;
 
     /// <summary>Decides on a call like <c>GET /api/me</c>. Calls may come at the same time.</summary>
     public Func<string, CallFault> Decide { get; set; } = _ => CallFault.None;
+
+    /// <summary>Decides on the calls that Newsroom makes in somebody's name, also those of its jobs.</summary>
+    public Func<string, CallFault> DecideForPeople { get; set; } = _ => CallFault.None;
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
         app =>
@@ -35,7 +39,13 @@ public sealed class CallFaults(Func<int> getPublicPort) : IStartupFilter
         if (request.Headers.ContainsKey(Header))
             return WatchAsync(context, next);
         var isCaused = trace is { } id && request.Headers.TraceParent.ToString().Contains(id, StringComparison.Ordinal);
-        return (isCaused ? Decide($"{request.Method} {request.Path}") : CallFault.None) switch
+        var line = $"{request.Method} {request.Path}";
+        var fault = isCaused ? Decide(line) : CallFault.None;
+        if (fault == CallFault.None && request.Headers.ContainsKey("On-Behalf-Of"))
+            fault = DecideForPeople(line);
+        if (fault == CallFault.HangUp)
+            connection!.Cancel();
+        return fault switch
         {
             CallFault.LostRequest => FailAsync(context),
             CallFault.LostResponse => LoseResponseAsync(context, next),
@@ -46,6 +56,8 @@ public sealed class CallFaults(Func<int> getPublicPort) : IStartupFilter
     private async Task WatchAsync(HttpContext context, RequestDelegate next)
     {
         using var activity = new Activity("watched").Start();
+        connection = new();
+        context.RequestAborted = connection.Token;
         trace = activity.TraceId.ToHexString();
         context.Response.OnStarting(() =>
         {

@@ -37,6 +37,7 @@ internal sealed class ArticleEditSender(
                         Time = patch.Time,
                         MergesPlans = patch.MergesPlans,
                         Replaces = patch.Replaces,
+                        ChangeId = patch.ChangeId,
                     }
                 )
         );

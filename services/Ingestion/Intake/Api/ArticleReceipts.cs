@@ -65,6 +65,9 @@ internal sealed record ArticleReceipts(
     /// <summary>Time at which its source ends the right to publish it.</summary>
     public DateTimeOffset? Expires { get; init; }
 
+    /// <summary>The <c>changeId</c> of each of the last 20 changes that had one; absent if none had.</summary>
+    public IReadOnlyList<string>? ChangeIds { get; init; }
+
     /// <summary>The last version that changed the words or the notes; absent if none did.</summary>
     public int? TextVersion { get; init; }
 

@@ -217,6 +217,7 @@ internal static class ArticlesApi
                 IsWithdrawnBySource = state?.IsWithdrawnBySource,
                 Expires = state?.Article.Expires,
                 TextVersion = state?.TextVersion,
+                ChangeIds = state?.ChangeIds,
                 OriginalChange = await FindOriginalChangeAsync(state?.Article, storage, cancellation),
                 Pin = state?.Article.Pin,
                 PinnedUntil = state?.Article.PinnedUntil,

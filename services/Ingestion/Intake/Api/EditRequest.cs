@@ -6,20 +6,30 @@ using Broadsheet.Ingestion.Intake.Articles;
 namespace Broadsheet.Ingestion.Intake.Api;
 
 /// <summary>
-/// A client's request to change single members: a merge patch with four more members, <c>note</c> (the reason, for
-/// the desk), <c>time</c> (when to make the change), <c>mergesPlans</c> and <c>replaces</c> (the id of a plan).
+/// A client's request to change single members: a merge patch with five more members, <c>note</c> (the reason, for
+/// the desk), <c>time</c> (when to make the change), <c>mergesPlans</c>, <c>replaces</c> (the id of a plan) and
+/// <c>changeId</c>.
 /// </summary>
 internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffset? Time, bool MergesPlans)
 {
-    private const int MaxPlanId = 64;
+    private const int MaxId = 64;
 
-    private static readonly string[] TextFields = ["note", "time", "replaces"];
+    private static readonly string[] TextFields = ["note", "time", "replaces", "changeId"];
 
     // A patch with the same member twice is ambiguous.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
 
     /// <inheritdoc cref="ArticleEdit.Replaces"/>
     public string? Replaces { get; init; }
+
+    /// <inheritdoc cref="ArticleEdit.ChangeId"/>
+    public string? ChangeId { get; init; }
+
+    /// <summary>The fault of an id that a client has chosen; null if it has none, or is absent.</summary>
+    public static Problem? CheckId(string field, string? id) =>
+        id is null || (id.Length is > 0 and <= MaxId && id.All(char.IsAsciiLetterOrDigit))
+            ? null
+            : new Problem($"{field}: give an id of up to {MaxId} letters and digits.").At(field);
 
     /// <summary>
     /// Reads a body, or says what is wrong with it. A time without an offset is one of the given time zone.
@@ -49,20 +59,24 @@ internal sealed record EditRequest(JsonObject Patch, string? Note, DateTimeOffse
             return new Problem("mergesPlans: give true or false.");
         var mergesPlans = (bool?)patch["mergesPlans"] ?? false;
         var replaces = patch["replaces"]?.ToString();
-        if (replaces is not null && (replaces.Length is 0 or > MaxPlanId || !replaces.All(char.IsAsciiLetterOrDigit)))
-            return new Problem($"replaces: give the id of a plan, up to {MaxPlanId} letters and digits.").At(
-                "replaces"
-            );
+        var changeId = patch["changeId"]?.ToString();
+        if ((CheckId("replaces", replaces) ?? CheckId("changeId", changeId)) is { } badId)
+            return badId;
+        patch.Remove("changeId");
         patch.Remove("replaces");
         patch.Remove("mergesPlans");
         patch.Remove("note");
         patch.Remove("time");
         if (ArticleNotes.CheckReason(note) is { } tooLong)
             return tooLong;
+        var request = new EditRequest(patch, note, null, mergesPlans) { Replaces = replaces, ChangeId = changeId };
         if (time is null)
-            return new EditRequest(patch, note, null, mergesPlans) { Replaces = replaces };
+            return request;
         return WallTime.Parse(time, zone) is { } parsed
-            ? new EditRequest(patch, note, parsed, mergesPlans) { Replaces = replaces }
+            ? request with
+            {
+                Time = parsed,
+            }
             : new Problem("time: give an RFC 3339 time, for example 2026-05-03T12:00:00Z.");
     }
 }

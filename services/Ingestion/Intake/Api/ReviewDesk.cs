@@ -104,6 +104,8 @@ internal sealed partial class ReviewDesk(
         CancellationToken cancellation
     )
     {
+        if (EditRequest.CheckId("changeId", request.ChangeId) is { } badId)
+            return badId;
         var now = time.Now();
         if (request.Time <= now)
             return new Problem("time: this time has passed. Give a later one, or leave it out to release the item now.")
@@ -126,6 +128,7 @@ internal sealed partial class ReviewDesk(
                 By = by,
                 Note = PlainText.ToLine(request.Reason, MaxReason) ?? origin.Note ?? "Released from review.",
                 IsReleased = true,
+                ChangeId = request.ChangeId,
                 // Storage may hold the stored version until this decision.
                 LiftsEmbargo = item.PostponedFrom is null ? origin.LiftsEmbargo : true,
                 SourceEmbargo = sent.Article.Embargo,

@@ -17,6 +17,9 @@ internal sealed record ReviewRequest
     /// <summary>For a release: a merge patch as for <c>PATCH</c>. Readers never get the item without it.</summary>
     public JsonElement? Changes { get; init; }
 
+    /// <summary>For a release: an id that the article's <c>changeIds</c> will have, as for <c>PATCH</c>.</summary>
+    public string? ChangeId { get; init; }
+
     /// <summary>The <c>review.tag</c> that was read. The response is 412 if another version has come since.</summary>
     public string? Tag { get; init; }
 }

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;
@@ -12,6 +13,7 @@ internal sealed class DraftEraser(
     DocumentCollection<Draft> drafts,
     DocumentCollection<DraftSave> saves,
     DocumentCollection<DraftVersion> versions,
+    DocumentCollection<StoredOrder> orders,
     AuditLog audit,
     [FromKeyedServices(NewsroomService.Name)] SqliteDatabase? sqlite = null
 ) : ModuleEraser
@@ -55,6 +57,8 @@ internal sealed class DraftEraser(
         // Somebody may have begun to write since the item was found unused.
         if (erasure.IsExpiry)
             erased.RemoveAll(draft => draft.State != DraftState.Published);
+        await orders.RemoveAsync(StoredOrder.ByArticleId.In(erasure.ArticleIds), cancellation);
+        await orders.RemoveAsync(StoredOrder.ByDraftId.In([.. erased.Select(draft => draft.Id)]), cancellation);
         // First, because only the drafts tell which entries are about them.
         if (!erasure.IsExpiry)
             await audit.EraseSubjectsAsync(

@@ -3,6 +3,7 @@ using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;
@@ -18,6 +19,7 @@ internal static class DraftsApi
     {
         MapReads(drafts.MapGroup("").Require(Permissions.Read));
         drafts.MapDraftHistoryApi();
+        drafts.MapOrders();
         var writes = drafts.MapGroup("").Require(Permissions.Write);
         writes
             .MapPost("", CreateAsync)
@@ -170,7 +172,8 @@ internal static class DraftsApi
             .WithDescription(
                 "Of a stored article only the edited fields are sent, so other people's changes stay. If somebody has "
                     + "changed one of those fields, the response is 409 unless you send `overwrites`. Status 422 has "
-                    + "the `checklist` that stops it. The article's receipts tell when readers see it."
+                    + "the `checklist` that stops it. The article's receipts tell when readers see it. If a service "
+                    + "stops responding on the way, the site finishes the order by itself."
             )
             .Produces<PublishReport>()
             .ProducesProblem(409)

@@ -124,8 +124,8 @@ internal sealed class DraftChecker(
         var merge = item is null
             ? DraftMerge.ForArticle(draft, origin, stored)
             : DraftMerge.ForItem(draft, origin, item);
-        var due = plans.Value.FirstOrDefault(plan => plan.Id == origin.PlanId)?.Time
-            ?? (DateTimeOffset?)(item ?? stored)["embargo"];
+        var plan = plans.Value.FirstOrDefault(plan => plan.Id == origin.PlanId);
+        var due = plan?.Time ?? (DateTimeOffset?)(item ?? stored)["embargo"];
         var review = item is null ? null : current.ReadReview();
         return check with
         {
@@ -134,7 +134,9 @@ internal sealed class DraftChecker(
             SuggestedTime = review?.SuggestedTime > time.GetUtcNow() ? review.SuggestedTime : null,
             ReviewTag = item is null ? null : current.ReviewTag,
             Patch = merge.Patch,
-            IsChanged = item is not null || merge.Patch.Count > 0,
+            Plan = plan,
+            WaitingNotes = plan?.Notes ?? [],
+            IsChanged = item is not null || merge.Patch.Count > 0 || plan?.Notes is not null,
             Conflicts =
                 current.State == ArticleStates.Withdrawn && item is null
                     ? [.. merge.Conflicts, "status"]

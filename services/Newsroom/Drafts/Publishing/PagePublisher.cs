@@ -3,20 +3,14 @@ using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts.Orders;
+using Broadsheet.Newsroom.Layout;
+using static Broadsheet.Newsroom.Drafts.Orders.PublishStep;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Compares the draft of a static page with the page, and sends the edited fields to it.</summary>
-internal sealed class PagePublisher(
-    PageDrafts pages,
-    DraftStore store,
-    IngestionClient api,
-    Actor actor,
-    AuditLog audit,
-    TimeProvider time
-)
+internal sealed class PagePublisher(PageDrafts pages, DraftMarker drafts, IngestionClient api, UiText text)
 {
     /// <summary>The check with what publishing changes. A page that is gone is created again.</summary>
     public async Task<Result<PublishCheck>> CompareAsync(PublishCheck check, Draft draft)
@@ -37,63 +31,60 @@ internal sealed class PagePublisher(
         };
     }
 
-    public async Task<Result<PublishReport>> PublishAsync(Draft draft, PublishCheck check, PublishOrder order)
-    {
-        var request = CreateRequest(check.Patch) with { IsDraft = false, IsHidden = !order.IsInFooter };
-        var saved = await api.Pages.SaveAsync(check.Page?.Id, request, check.Page?.Version ?? 0);
-        if (check.Page is null && saved.Problem?.Status == StatusCodes.Status409Conflict)
-            saved = await FindTwinAsync(request, check) is { } twin ? twin : saved;
-        if (saved.Value is not { } page)
-            return saved.Problem!;
-        // The page has changed, so the rest is not cancelled with the request.
-        var recorded = await store.ChangeAsync(
-            draft.Id,
-            now =>
-                DraftRules.Move(
-                    now with
-                    {
-                        PageId = page.Id,
-                        Origin = new(draft.Article, DraftArticle.Hash(PageDrafts.ToContent(page))),
-                        SectionPath = pages.GetSectionPath(page),
-                        ShareSecret = null,
-                        ShareExpires = null,
-                    },
-                    // Somebody may have typed on meanwhile.
-                    now.Article == draft.Article
-                        ? DraftState.Published
-                        : DraftState.Draft,
-                    actor,
-                    time.Now()
-                ),
-            CancellationToken.None
+    public static SavePage Plan(PublishCheck check, PublishOrder order) =>
+        new(
+            check.Page?.Id,
+            check.Page?.Version ?? 0,
+            CreateRequest(check.Patch) with
+            {
+                IsDraft = false,
+                IsHidden = !order.IsInFooter,
+            },
+            check.Preview?.Body
         );
-        if (recorded.Ok)
-            recorded = await pages.RefreshAsync(recorded.Value, page, CancellationToken.None);
-        await audit.RecordAsync(actor, "page.published", page.Title, draft.GetUrl());
-        return new PublishReport(
-            null,
-            page.Title,
-            "published",
-            null,
-            ChangeReport.JoinNotices([recorded.Problem?.Detail, .. page.Changes ?? []])
-        )
-        {
-            PageId = page.Id,
-            Url = page.Url,
-        };
+
+    public async Task<Result<OrderProgress>> SaveAsync(SavePage step, StepContext context)
+    {
+        if (context.IsLate && await FindArrivedAsync(step) is { } arrived)
+            return context.Progress with { Page = arrived };
+        if (!context.MaySend)
+            return new Problem(text["order.overtaken"], StatusCodes.Status409Conflict);
+        var saved = await api.Pages.SaveAsync(step.PageId, step.Request, step.SeenVersion);
+        return saved.Then<OrderProgress>(page => context.Progress.AddNotices(page.Changes ?? []) with { Page = page });
     }
 
-    // An attempt whose response was lost has created the page, and the draft does not know it yet.
-    private async Task<StaticPageReport?> FindTwinAsync(PageRequest request, PublishCheck check)
+    public async Task<OrderProgress> MarkDraftAsync(MarkPageDraft step, StepContext context)
     {
+        var page = context.Progress.Page!;
+        var marked = await drafts.ChangeAsync(context.Order, step.Text, draft =>
+            draft with
+            {
+                PageId = page.Id,
+                Origin = new(step.Text, DraftArticle.Hash(PageDrafts.ToContent(page))),
+                SectionPath = pages.GetSectionPath(page),
+                ShareSecret = null,
+                ShareExpires = null,
+            }
+        );
+        if (marked.Ok)
+            marked = await pages.RefreshAsync(marked.Value, page, CancellationToken.None);
+        var progress = context.Progress with { Outcome = ArticleStates.Published, Headline = page.Title };
+        return progress.AddNotices(marked.Problem?.Detail);
+    }
+
+    // An attempt whose response was lost has made the next version of the page, with the words of the request.
+    private async Task<StaticPageReport?> FindArrivedAsync(SavePage step)
+    {
+        var request = step.Request;
         var list = await api.Pages.ListAsync().RequireAsync();
         var listed = list.Pages.FirstOrDefault(page =>
-            page is { IsFile: false, IsDraft: false, Version: 1 }
-            && page.Title == request.Title
-            && (request.Path is null || page.Path == request.Path)
+            page is { IsFile: false, IsDraft: false }
+            && page.Version == step.SeenVersion + 1
+            && (request.Title is null || page.Title == request.Title)
+            && (request.Path is null ? step.PageId is null || page.Id == step.PageId : page.Path == request.Path)
         );
         var stored = listed is null ? null : await api.Pages.FindAsync(listed.Id).OrNullIfMissingAsync();
-        return stored?.Body == request.Body || stored?.Body == check.Preview?.Body ? stored : null;
+        return request.Body is null || stored?.Body == request.Body || stored?.Body == step.CleanBody ? stored : null;
     }
 
     // In a request, null keeps a field and an empty value clears it.

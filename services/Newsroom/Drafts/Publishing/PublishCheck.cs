@@ -31,6 +31,12 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// </summary>
     public DateTimeOffset? SuggestedTime { get; init; }
 
+    /// <summary>The notes of its scheduled change. Publishing keeps all but the <c>removedNotes</c>.</summary>
+    public IReadOnlyList<ArticleNote> WaitingNotes { get; init; } = [];
+
+    /// <summary>The scheduled change that publishing replaces; null if there is none.</summary>
+    internal ListedPlan? Plan { get; init; }
+
     /// <summary>The section that publishing would create; absent if the site has the draft's.</summary>
     public string? NewSection { get; init; }
 

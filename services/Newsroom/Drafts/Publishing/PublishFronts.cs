@@ -1,9 +1,9 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
-using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
+using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;
@@ -22,6 +22,9 @@ internal sealed class PublishFronts(
     TimeProvider time
 )
 {
+    // The article and its mail have the numbers before.
+    private const int FirstAuditNumber = 2;
+
     /// <summary>The headlines of an article that this person may change.</summary>
     public List<FrontHeadline> List(string articleId) =>
         [
@@ -42,40 +45,36 @@ internal sealed class PublishFronts(
         return headlines.Count > 0 && scheduled is not null ? new(text["publish.error.frontLater"]) : null;
     }
 
-    /// <summary>Sends the headlines after the article has changed, and returns the API's notice for a person.</summary>
-    public async Task<IReadOnlyList<ChangeNotice>?> FinishAsync(
-        string articleId,
-        IReadOnlyList<FrontHeadline> headlines,
-        IReadOnlyList<ChangeNotice> given
-    )
+    /// <summary>Sends the headlines after the article has changed. A refusal does not stop the others.</summary>
+    public async Task<Result<OrderProgress>> ConfirmAsync(IReadOnlyList<FrontHeadline> headlines, StepContext context)
     {
-        var notices = new List<string>();
-        var confirmed = new List<FrontHeadline>();
-        var fronts = SlotHeadlines.List(records, articleId, time.GetUtcNow()).ToLookup(found => found.FrontId);
-        foreach (var one in headlines)
+        var refusals = new List<string>();
+        var unconfirmed = SlotHeadlines.List(records, context.ArticleId, time.GetUtcNow()).ToList();
+        foreach (var (index, one) in headlines.Index())
         {
-            var sent = await api
-                .Fronts.ConfirmHeadlineAsync(one.Front, articleId, one.Replaces, one.Headline)
-                .CatchOutageAsync();
+            var sent = await api.Fronts.ConfirmHeadlineAsync(one.Front, context.ArticleId, one.Replaces, one.Headline);
             if (!sent.Ok)
             {
                 var reason = text.Translate(sent.Problem).Detail;
-                notices.Add(
+                refusals.Add(
                     text["publish.frontUnsaved", ("front", FrontLinks.GetName(one.Front, text)), ("reason", reason)]
                 );
                 continue;
             }
-            confirmed.Add(one);
-            await audit.RecordAsync(actor, "front.changed", sent.Value.Path, FrontLinks.GetUrl(one.Front));
+            unconfirmed.RemoveAll(found => found.FrontId == one.Front && found.Slot.Headline == one.Replaces);
+            var number = (ushort)(FirstAuditNumber + index);
+            await audit.RecordAsync(
+                context.Order,
+                number,
+                "front.changed",
+                sent.Value.Path,
+                FrontLinks.GetUrl(one.Front)
+            );
         }
-        var outdated = given.Where(notice => notice.Code == ChangeNotice.FrontHeadlineOutdated).ToList();
-        var unconfirmed = outdated
-            .Select(notice => notice.Arguments!["front"])
-            .Where(front => !fronts[front].All(found => IsConfirmed(front, found.Slot.Headline)))
-            .Select(front => text["publish.frontOutdated", FrontLinks.GetName(front, text)]);
-        return ChangeNotice.Append(given.Except(outdated), [.. unconfirmed, .. notices]);
-
-        bool IsConfirmed(string front, string? headline) =>
-            confirmed.Exists(one => one.Front == front && one.Replaces == headline);
+        var notices = context.Progress.Notices.Where(notice =>
+            notice.Code != ChangeNotice.FrontHeadlineOutdated
+            || unconfirmed.Exists(found => found.FrontId == notice.Arguments!["front"])
+        );
+        return (context.Progress with { Notices = [.. notices] }).AddNotices(refusals);
     }
 }

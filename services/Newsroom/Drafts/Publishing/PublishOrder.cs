@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Broadsheet.Contracts;
 using Broadsheet.Site.Social;
 
@@ -41,7 +40,10 @@ public sealed record PublishOrder
     public string? Newsletter { get; init; }
 
     /// <summary>A note for readers, as for <c>POST /api/articles/{id}/notes</c>.</summary>
-    public JsonObject? Note { get; init; }
+    public NoteRequest? Note { get; init; }
+
+    /// <summary>The texts of those <c>waitingNotes</c> of the draft's check that readers shall not get.</summary>
+    public IReadOnlyList<string>? RemovedNotes { get; init; }
 
     /// <summary>The fronts' own headlines to confirm or reword. They cannot go with a scheduled change.</summary>
     public IReadOnlyList<FrontHeadline>? FrontHeadlines { get; init; }

@@ -4,8 +4,9 @@ namespace Broadsheet.Newsroom.Drafts.Publishing;
 /// <param name="ArticleId">Names the article in <c>/api/articles/{id}</c>; absent only for a static page.</param>
 /// <param name="Headline">Its headline, which others may have changed.</param>
 /// <param name="Outcome">
-/// <c>published</c>, <c>scheduled</c>, <c>unchanged</c>, <c>accepted</c> and not stored yet, or the state of an
-/// article that readers do not get: <c>review</c>, <c>withdrawn</c>, <c>killed</c>.
+/// <c>published</c>, <c>scheduled</c>, <c>unchanged</c>, <c>accepted</c> and not stored yet, <c>pending</c> until
+/// a service responds again, or the state of an article that readers do not get: <c>review</c>, <c>withdrawn</c>,
+/// <c>killed</c>.
 /// </param>
 /// <param name="Time">The time at which a scheduled article or change comes out.</param>
 /// <param name="Notice">Effects that the sender may not expect.</param>

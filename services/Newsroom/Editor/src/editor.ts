@@ -8,6 +8,7 @@ import { bindFind } from './draft/find';
 import { Journal } from './draft/journal';
 import { createId } from './draft/model';
 import { bindOriginal } from './draft/original';
+import { UnfinishedOrder } from './draft/order';
 import { Panel } from './draft/panel';
 import { cursors, showColleagues } from './draft/presence';
 import { bindPlan } from './draft/plan';
@@ -94,8 +95,10 @@ async function openEditor(): Promise<void> {
   if (!start.draft.isPage) displays.push(bindRecordings(view, host), bindRelated(view, start.draft.articleId));
   const showFields = () => displays.forEach(display => display());
   const schedule = new Schedule(session, () => bar.showState(session.draft));
+  const order = new UnfinishedOrder(session, () => schedule.refresh());
   find('#publish').onclose = () => {
     bar.showState(session.draft);
+    order.refresh();
     schedule.refresh();
   };
   const openFind = bindFind(view);

@@ -158,7 +158,13 @@ public sealed class ArticlesClient(IngestionClient api)
         api.PostAsync<WriteOutcome>($"/api/articles/{id}/proposals/{proposal}/ignore", null, version);
 
     /// <summary>Publishes the item in review that has this tag, or any; at a time and with a patch if given.</summary>
-    public Task<Result<WriteOutcome>> ReleaseAsync(string id, string? tag, DateTimeOffset? time, JsonObject? changes) =>
+    public Task<Result<WriteOutcome>> ReleaseAsync(
+        string id,
+        string? tag,
+        DateTimeOffset? time,
+        JsonObject? changes,
+        string? changeId = null
+    ) =>
         api.PostAsync<WriteOutcome>(
             $"/api/articles/{id}/release",
             new
@@ -166,6 +172,7 @@ public sealed class ArticlesClient(IngestionClient api)
                 tag,
                 time,
                 changes,
+                changeId,
             }
         );
 

@@ -9,6 +9,8 @@ public sealed record QueuedArticle(string Headline, string? Standfirst, string? 
     public DateTimeOffset? Embargo { get; init; }
     public DateTimeOffset? UnpublishAt { get; init; }
 
+    public DateTimeOffset? Expires { get; init; }
+    public IReadOnlyList<NoteRequest>? Notes { get; init; }
     public ArticleKind? Kind { get; init; }
 
     public DateTimeOffset? LiveEnded { get; init; }

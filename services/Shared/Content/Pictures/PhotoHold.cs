@@ -1,6 +1,6 @@
 namespace Broadsheet.Content.Pictures;
 
-/// <summary>Chooses the linked photos that an article goes without, because of the instructions in their files.</summary>
+/// <summary>Chooses the linked photos that an article goes without, because of their instructions.</summary>
 public enum PhotoHold
 {
     /// <summary>Those that may be under embargo. Most agency photos have instructions, such as "No sales".</summary>

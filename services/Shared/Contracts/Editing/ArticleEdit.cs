@@ -33,6 +33,9 @@ public sealed record ArticleEdit
     /// <summary>Id of a plan that the change replaces. If the change is a plan, it gets this id.</summary>
     public string? Replaces { get; init; }
 
+    /// <summary>The sender's name for the change, see <see cref="ArticleState.ChangeIds"/>.</summary>
+    public string? ChangeId { get; init; }
+
     /// <summary>Whether the client sent a whole article, so that fields may be cleared by omission.</summary>
     public bool IsWhole { get; init; }
 

@@ -42,6 +42,9 @@ public sealed record ArticleState
     /// <summary>Whether its source has killed or withheld the article, or it has expired.</summary>
     public bool IsWithdrawnBySource { get; init; }
 
+    /// <summary>The <c>changeId</c> of each of the last 20 changes that had one; absent if none had.</summary>
+    public IReadOnlyList<string>? ChangeIds { get; init; }
+
     /// <summary>The last version that changed the words or the notes; absent if none did.</summary>
     public int? TextVersion { get; init; }
 

@@ -7,10 +7,13 @@ public sealed record ChangeNotice(string Detail)
     public const string PlanStopped = "planStopped";
     public const string FrontHeadlineOutdated = "frontHeadlineOutdated";
     public const string Embargoed = "embargoed";
+    public const string AfterExpiry = "afterExpiry";
+    public const string AheadOfOriginal = "aheadOfOriginal";
 
     /// <summary>
     /// Names the effect for programs: <c>planStopped</c> with the arguments <c>plan</c> and <c>time</c>,
-    /// <c>frontHeadlineOutdated</c> with <c>front</c>, or <c>embargoed</c> with <c>time</c>. Absent for the others.
+    /// <c>frontHeadlineOutdated</c> with <c>front</c>, <c>embargoed</c> or <c>afterExpiry</c> with <c>time</c>, or
+    /// <c>aheadOfOriginal</c>. Absent for the others.
     /// </summary>
     public string? Code { get; init; }
 

@@ -16,4 +16,8 @@ public sealed record ListedPlan(
     IReadOnlyList<string> Changes,
     string Headline,
     string? Problem
-);
+)
+{
+    /// <summary>The notes for readers that it adds to the article; absent if it adds none.</summary>
+    public IReadOnlyList<ArticleNote>? Notes { get; init; }
+}

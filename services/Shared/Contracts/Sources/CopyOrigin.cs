@@ -42,6 +42,9 @@ public sealed record CopyOrigin : ExtensibleRecord
     /// <summary>True if the desk has released the copy from review.</summary>
     public bool? IsReleased { get; init; }
 
+    /// <summary>The sender's name for a release, see <see cref="ArticleState.ChangeIds"/>.</summary>
+    public string? ChangeId { get; init; }
+
     /// <summary>The embargo with which a released copy came. The desk may have given the copy another.</summary>
     public DateTimeOffset? SourceEmbargo { get; init; }
 

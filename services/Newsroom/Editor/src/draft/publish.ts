@@ -83,7 +83,8 @@ export class PublishDialog {
       if (this.session.start.mayPublish) {
         const report = await request<PublishReport>('POST', `${this.session.path}/publish`, createOrder(form, values));
         const { articleId, pageId } = report;
-        this.session.update({ ...this.session.draft, articleId, pageId, state: 'Published' });
+        if (report.outcome !== 'pending')
+          this.session.update({ ...this.session.draft, articleId, pageId, state: 'Published' });
         if (!this.dialog.open) this.dialog.showModal();
         return showReceipts(this.dialog, this.session, report);
       }
@@ -96,6 +97,8 @@ export class PublishDialog {
       const shown = isOutdated ? await this.load().catch(() => form) : form;
       if (shown !== form) {
         restoreChoices(shown, values);
+        for (const box of listNoteBoxes(shown))
+          box.checked = listNoteBoxes(form).find(old => old.value === box.value)?.checked ?? true;
         restoreSocialChoices(shown, readSocialChoices(form));
         restoreAlert(shown, readAlert(form));
         restoreFrontHeadlines(shown, readFrontHeadlines(form));
@@ -140,6 +143,8 @@ function showChoice(form: HTMLFormElement): void {
   if (button) button.textContent = button.dataset[when === 'later' ? 'later' : 'now'] ?? '';
 }
 
+const listNoteBoxes = (form: HTMLFormElement) => [...form.querySelectorAll<HTMLInputElement>('[name=keptNote]')];
+
 function createOrder(form: HTMLFormElement, values: FormData) {
   const version = Number(form.dataset['version']);
   const time = form.querySelector<HTMLInputElement>('[name=time]');
@@ -158,6 +163,7 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     alert: readAlert(form),
     social: readSocialChoices(form),
     frontHeadlines: readFrontHeadlines(form),
+    removedNotes: listNoteBoxes(form).flatMap(box => (box.checked ? [] : [box.value])),
     note: text ? { kind: values.get('noteKind'), text, showChanges: values.has('showChanges') } : null,
   };
 }

@@ -1,6 +1,4 @@
-using Broadsheet.Contracts;
-
-namespace Broadsheet.Formats.Articles;
+namespace Broadsheet.Contracts;
 
 /// <summary>A note for readers about a change, as a client sends it.</summary>
 public sealed record NoteRequest

@@ -1,0 +1,93 @@
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Broadsheet.Tests.Browser;
+
+/// <summary>The editor shows all that waits for a later time.</summary>
+public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
+{
+    [Fact]
+    public async Task The_dialog_shows_the_waiting_notes_and_removes_the_one_that_is_unticked()
+    {
+        var story = new TestStory(browser.Site);
+        await story.PostAsync();
+        await story.ReadAsync();
+        var editor = await NewsroomClient.CreateAsync(browser.Site);
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+        foreach (var text in (string[])["The date was wrong.", "The name was wrong."])
+            await draft.PublishAsync(new { time = "2071-01-01T00:00:00Z", note = new { kind = "Correction", text } });
+        await using var tab = await NewsroomPage.OpenAsync(browser, editor, $"/newsroom/drafts/{draft.Id}");
+        var page = tab.Page;
+
+        await page.Locator("#open-publish").ClickAsync();
+        await Expect(page.GetByLabel("The date was wrong.")).ToBeCheckedAsync();
+        await CheckAsync(tab, "publish-notes");
+        await page.GetByLabel("The name was wrong.").UncheckAsync();
+        await page.Locator("#publish [name=when][value=now]").CheckAsync();
+        await page.Locator("#publish .primary").ClickAsync();
+
+        await Expect(page.Locator("#publish-title")).ToHaveTextAsync("Published");
+        var shown = await browser.Site.GetArticlePageAsync(story.Id);
+        Assert.Contains("The date was wrong.", shown);
+        Assert.DoesNotContain("The name was wrong.", shown);
+    }
+
+    [Fact]
+    public async Task The_editor_shows_an_unfinished_order_until_it_is_cancelled()
+    {
+        await using var draft = await OpenDraft.CreateAsync(browser, "<p>Text</p>");
+        var page = draft.Page;
+        // UnfinishedOrderTests has real outages. This site's services cannot be made to fail.
+        var status = new { isUnfinished = true, notice = "Publishing is not confirmed yet." };
+        await page.RouteAsync("**/order", route =>
+            route.Request.Method == "GET" ? route.FulfillAsync(new() { Json = status }) : route.ContinueAsync()
+        );
+        await page.ReloadAsync();
+        await Expect(page.Locator("#order")).ToContainTextAsync(status.notice);
+        await CheckAsync(draft.Tab, "editor-order");
+
+        await page.GetByText("Cancel the rest").ClickAsync();
+
+        await Expect(page.Locator("#toast")).ToContainTextAsync("Nothing more is sent.");
+        await Expect(page.Locator("#order")).ToBeEmptyAsync();
+    }
+
+    [Fact]
+    public async Task The_page_of_a_scheduled_translation_asks_before_it_lets_it_come_out_first()
+    {
+        var original = new TestStory(browser.Site);
+        await original.PostAsync(new { embargo = "2071-01-01T00:00:00Z" });
+        await original.ReadAsync();
+        var story = new TestStory(browser.Site);
+        var body = story.Body + "<script>count()</script>";
+        await story.PostAsync(
+            new
+            {
+                language = "fr",
+                body,
+                translationOf = new { id = original.Id, version = 1 },
+            }
+        );
+        await story.ReadAsync();
+        await using var tab = await NewsroomPage.OpenAsync(browser, "editor", "/newsroom/articles/" + story.Id);
+        var form = tab.Page.Locator("form[action$=publish-now]");
+
+        await tab.Page.GetByText("Publish now…").ClickAsync();
+        await Expect(form).ToContainTextAsync("Readers get it now.");
+        await CheckAsync(tab, "article-ahead");
+        await form.GetByLabel("Let this translation come out before its original").CheckAsync();
+        await form.GetByRole(AriaRole.Button).ClickAndWaitAsync();
+
+        Assert.Equal("published", (await story.ReadAsync())["state"]);
+    }
+
+    private static async Task CheckAsync(NewsroomPage tab, string name)
+    {
+        await tab.CheckAsync(name);
+        await tab.Page.SetViewportSizeAsync(390, 800);
+        await tab.CheckAsync(name);
+        await tab.Page.SetViewportSizeAsync(1280, 800);
+    }
+}

@@ -1,0 +1,164 @@
+using System.Globalization;
+using System.Net;
+using Broadsheet.Tests.EndToEnd.Outages;
+using Broadsheet.Tests.EndToEnd.Shapes;
+using Xunit;
+
+namespace Broadsheet.Tests.EndToEnd.Planning;
+
+/// <summary>
+/// Runs random sequences of an editor's acts on one story. Readers get what the screen announced, and no note
+/// disappears unless the editor removed it.
+/// </summary>
+public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite>
+{
+    private const int Steps = 25;
+
+    private readonly TestStory story = new(site);
+    private readonly HashSet<string> notes = [];
+    private readonly List<string> trail = [];
+    private NewsroomClient editor = null!;
+    private EditedDraft draft = null!;
+    private Random random = null!;
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
+
+    [Theory, MemberData(nameof(Seeds))]
+    public async Task What_the_screen_announces_happens_and_no_note_is_lost(int seed)
+    {
+        random = new(seed);
+        editor = await site.GetOwnerAsync();
+        await story.PostAsync(new { embargo = seed % 2 == 0 ? PickTime() : null });
+        await story.ReadAsync();
+        draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+        Func<Task>[] acts =
+        [
+            () => EditAsync("standfirst", $"Edit {trail.Count}"),
+            () => EditAsync("unpublishAt", random.Next(3) == 0 ? null : PickTime()),
+            () => PublishAsync(PickTime(), liftsEmbargo: false),
+            () => PublishAsync(PickTime(), liftsEmbargo: false),
+            () => PublishAsync(null, liftsEmbargo: random.Next(2) == 0),
+            UnscheduleAsync,
+            MoveAsync,
+            MoveAsync,
+            ToggleAsync,
+            () => site.AdvanceAsync(TimeSpan.FromMinutes(random.Next(1, 4))),
+        ];
+
+        for (var step = 0; step < Steps; step++)
+        {
+            var choice = random.Next(acts.Length);
+            trail.Add($"act {choice}");
+            await acts[choice]();
+            await site.SettleAsync();
+            var held = (await story.ReadAsync())["article"] + (await story.SendAsync("GET /plans")).Text;
+            Assert.All(notes, note => Require(held.Contains(note, StringComparison.Ordinal), $"{note} is lost"));
+        }
+    }
+
+    private async Task EditAsync(string field, string? value)
+    {
+        // Opening the draft takes newer versions in, as the editor's page does.
+        await editor.PostJsonAsync("/newsroom/api/drafts", new { articleId = story.Id });
+        await draft.SetAsync(field, value);
+    }
+
+    private async Task PublishAsync(string? time, bool liftsEmbargo)
+    {
+        await editor.PostJsonAsync("/newsroom/api/drafts", new { articleId = story.Id });
+        var waiting = (await draft.SendAsync("GET /check"))["waitingNotes.0.text"];
+        string[] removedNotes = waiting is not null && random.Next(4) == 0 ? [waiting] : [];
+        var note = random.Next(2) == 0 ? new { kind = "Update", text = $"Note {trail.Count}." } : null;
+
+        var report = await draft.PublishAsync(
+            new
+            {
+                time,
+                liftsEmbargo,
+                note,
+                removedNotes,
+                overwrites = true,
+            }
+        );
+
+        trail.Add($"publish at {time} lifting {liftsEmbargo} with {note}: {report.Text}");
+        if (report.Status != 200)
+            return;
+        notes.ExceptWith(removedNotes);
+        if (note is not null)
+            notes.Add(note.text);
+        if (report["outcome"] == "published")
+            await RequireOutAsync();
+        else if (report["outcome"] == "scheduled" && (await story.ReadAsync())["state"] == "embargoed")
+            await RequireComingAsync(report["time"]!);
+    }
+
+    private async Task UnscheduleAsync()
+    {
+        var plans = (await story.SendAsync("GET /plans")).Text;
+        await draft.SendAsync("POST /unschedule");
+        // Cancelling a change removes its notes with it.
+        if ((await story.SendAsync("GET /plans")).Text == "[]")
+            notes.RemoveWhere(note => plans.Contains(note, StringComparison.Ordinal));
+    }
+
+    private async Task MoveAsync()
+    {
+        var time = PickTime();
+        if ((await story.ReadAsync())["state"] == "embargoed" && await ActAsync("reschedule", ("time", time)))
+            await RequireComingAsync(time);
+    }
+
+    private async Task ToggleAsync()
+    {
+        var state = (await story.ReadAsync())["state"];
+        var page = WebUtility.HtmlDecode(await editor.GetPageAsync($"/newsroom/articles/{story.Id}"));
+        var action = state switch
+        {
+            "published" => "unpublish",
+            "embargoed" => "publish-now",
+            _ => "republish",
+        };
+        var isDone = await ActAsync(action);
+        if (state == "published")
+            return;
+        if (page.Contains("Readers get it now.", StringComparison.Ordinal))
+            await RequireOutAsync();
+        else if (page.Contains("Readers get it on", StringComparison.Ordinal))
+            await RequireComingAsync((await story.ReadAsync())["article.embargo"]!);
+        else
+            Require(!isDone && page.Contains("would never get it", StringComparison.Ordinal), "nothing was announced");
+    }
+
+    private async Task<bool> ActAsync(string action, params (string, string)[] fields)
+    {
+        var read = await story.ReadAsync();
+        var seen = ("seen", $"{read["version"]}-{read["state"]}");
+        using var response = await editor.PostFormAsync($"/newsroom/articles/{story.Id}/{action}", [seen, .. fields]);
+        trail.Add($"{action} {string.Join(' ', fields)}: {response.StatusCode}");
+        return response.StatusCode < HttpStatusCode.BadRequest;
+    }
+
+    private async Task RequireOutAsync()
+    {
+        await site.SettleAsync();
+        Require(await site.GetArticlePageAsync(story.Id) is not null, "it is not out");
+    }
+
+    private async Task RequireComingAsync(string announced)
+    {
+        var read = await story.ReadAsync();
+        Require(read["state"] == "embargoed", "it does not wait");
+        Require(Parse(read["article.embargo"]) == Parse(announced), "it has another time");
+        Require(!(Parse(read["article.unpublishAt"]) <= Parse(announced)), "it expires before it comes out");
+    }
+
+    private void Require(bool holds, string fault) => Assert.True(holds, $"{fault} after:\n{string.Join('\n', trail)}");
+
+    // Far enough for the clock not to pass it during a step.
+    private string PickTime() =>
+        site.Now.AddMinutes(random.Next(3, 12)).ToString("yyyy-MM-ddTHH:mm:00Z", CultureInfo.InvariantCulture);
+
+    private static DateTimeOffset? Parse(string? time) =>
+        time is null ? null : DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
+}
