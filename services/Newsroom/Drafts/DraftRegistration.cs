@@ -2,7 +2,6 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Drafts.Api;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Drafts.Pages;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Site.Pictures;
@@ -29,7 +28,7 @@ internal static class DraftRegistration
         services.AddDocuments(NewsroomService.Name, StoredOrder.Schema);
         services.AddSingleton<OrderStore>().AddScoped<OrderRunner>().AddScoped<StepRunner>().AddJob<OrderFinisher>();
         services.AddScoped<PublishGuard>().AddScoped<ArticleSender>().AddScoped<DraftMarker>();
-        services.AddScoped<PublishFronts>();
+        services.AddScoped<PublishFronts>().AddScoped<PublishMailer>();
         services.AddScoped<DraftNotifier>().AddScoped<DraftInput>();
         services
             .AddScoped<PageDrafts>()

@@ -19,11 +19,7 @@ internal static class NewsletterRoutes
         if (builder.Configuration.HasAudience())
             builder.Services.AddJob<BlockNotifier>();
         builder.Services.AddScoped<MailRights>().AddScoped<SendingForms>().AddScoped<NewsletterForms>();
-        builder
-            .Services.AddScoped<ReaderForms>()
-            .AddScoped<PublishMailer>()
-            .AddScoped<MailProofs>()
-            .AddScoped<ReaderImportForm>();
+        builder.Services.AddScoped<ReaderForms>().AddScoped<MailProofs>().AddScoped<ReaderImportForm>();
     }
 
     public static void MapNewsletters(this RouteGroupBuilder pages)

@@ -70,7 +70,8 @@ public sealed class PictureMetadataTests
         var iim = Iim(Encoding.UTF8, (40, "Embargo until Monday"), (116, "© Courier"));
         Assert.Equal("Embargo until Monday · © Courier", PictureMetadata.Read(Create(iim: iim)).Rights);
         var xmp = Xmp("", "photoshop:Instructions='No online use'");
-        Assert.Equal("No online use · © Courier", PictureMetadata.Read(Create(xmp, iim)).Rights);
+        var both = PictureMetadata.Read(Create(xmp, iim));
+        Assert.Equal("No online use · Embargo until Monday · © Courier", both.Rights);
     }
 
     [Theory]

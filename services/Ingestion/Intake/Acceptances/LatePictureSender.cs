@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Broadsheet.Content.Pictures;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Jobs;
-using Broadsheet.Ingestion.Intake.Review;
 using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
@@ -30,6 +29,10 @@ internal sealed partial class LatePictureSender(
     private readonly DueWatch<LatePictures> watch = new(records, SelectDue, time);
 
     protected override bool HasWork => !running.IsEmpty;
+
+    /// <summary>A released copy has the ids of the photos that its editor has seen, so all others are held.</summary>
+    public static PhotoHold ChooseHold(CopyOrigin? origin) =>
+        origin?.IsReleased == true ? PhotoHold.All : PhotoHold.Embargoed;
 
     /// <summary>Records an article before it is sent without some pictures.</summary>
     public async Task<LatePictures> RecordAsync(Acceptance acceptance, Article sent, CancellationToken stopping)
@@ -113,7 +116,7 @@ internal sealed partial class LatePictureSender(
         var isLastAttempt =
             time.Now() - Acceptance.GetTime(acceptanceId) >= MaxAge
             && (await store.FilterWaitingAsync([acceptanceId], stopping)).Count == 0;
-        var hold = ReviewPhotos.ChooseHold(pending.Origin);
+        var hold = ChooseHold(pending.Origin);
         var result = await pictures.AttachPicturesAsync(pending.Article, stopping, extraWait: MaxAge, hold: hold);
         if (result.ShouldRetry && !isLastAttempt)
             return false;

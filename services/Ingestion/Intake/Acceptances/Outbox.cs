@@ -9,7 +9,6 @@ using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Metrics;
 using Broadsheet.Hosting.Modules;
-using Broadsheet.Ingestion.Intake.Review;
 using MassTransit;
 
 namespace Broadsheet.Ingestion.Intake.Acceptances;
@@ -261,7 +260,7 @@ internal sealed partial class Outbox(
             await send(acceptance, stopping);
             return;
         }
-        var hold = ReviewPhotos.ChooseHold(acceptance.Origin);
+        var hold = LatePictureSender.ChooseHold(acceptance.Origin);
         var illustrated = await pictures.AttachPicturesAsync(acceptance.Article!, stopping, hold: hold);
         // Storage is probably restarting. The sweep tries again, so that the article does not lose its pictures.
         if (illustrated.ShouldRetry && MayStillWait(acceptance))

@@ -11,10 +11,6 @@ namespace Broadsheet.Ingestion.Intake.Review;
 /// </summary>
 internal sealed class ReviewPhotos(PictureAttacher pictures, DocumentCollection<ReviewItem> reviews)
 {
-    /// <summary>The photos that an editor has answered for have their ids by now, and are not fetched again.</summary>
-    public static PhotoHold ChooseHold(CopyOrigin? origin) =>
-        origin?.IsReleased == true ? PhotoHold.All : PhotoHold.Embargoed;
-
     /// <summary>
     /// The copy with the photos whose instructions the item shows. Status 409: it did not show all, and does now.
     /// </summary>

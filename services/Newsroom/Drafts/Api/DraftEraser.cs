@@ -1,7 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Newsroom.Audit;
-using Broadsheet.Newsroom.Drafts.Orders;
+using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Stores;
 using Broadsheet.Stores.Documents;
 using Broadsheet.Text;

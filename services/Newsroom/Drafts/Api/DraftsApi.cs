@@ -3,7 +3,6 @@ using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.People;

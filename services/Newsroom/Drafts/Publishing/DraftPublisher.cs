@@ -1,6 +1,5 @@
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;

@@ -3,9 +3,8 @@ using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
-using static Broadsheet.Newsroom.Drafts.Orders.PublishStep;
+using static Broadsheet.Newsroom.Drafts.Publishing.PublishStep;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 

@@ -3,7 +3,6 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Broadsheet.Site.Fronts;

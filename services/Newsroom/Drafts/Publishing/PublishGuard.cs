@@ -1,7 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Newsroom.Newsletters;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
 

@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Site.Social;
 using Broadsheet.Text;
-using static Broadsheet.Newsroom.Drafts.Orders.PublishStep;
+using static Broadsheet.Newsroom.Drafts.Publishing.PublishStep;
 
 namespace Broadsheet.Newsroom.Drafts.Publishing;
 

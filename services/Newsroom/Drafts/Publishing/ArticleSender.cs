@@ -2,9 +2,9 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Layout;
-using static Broadsheet.Newsroom.Drafts.Orders.PublishStep;
+using static Broadsheet.Newsroom.Drafts.Publishing.PublishStep;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>
 /// Sends the article of an order. A later attempt first looks whether an earlier one has arrived, and sends nothing

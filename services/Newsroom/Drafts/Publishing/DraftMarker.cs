@@ -2,11 +2,10 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Stores.Documents;
-using static Broadsheet.Newsroom.Drafts.Orders.PublishStep;
+using static Broadsheet.Newsroom.Drafts.Publishing.PublishStep;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Notes in a draft what has become of its order.</summary>
 internal sealed class DraftMarker(

@@ -1,9 +1,8 @@
 using System.Text.Json.Serialization;
 using Broadsheet.Clients.Ingestion;
-using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Site.Social;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>One part of an order, with one owner. Repeating it changes nothing more.</summary>
 [JsonDerivedType(typeof(PreparePosts), "preparePosts")]

@@ -1,9 +1,8 @@
 using System.Globalization;
 using Broadsheet.Contracts;
-using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Puts the progress of an order into an editor's words.</summary>
 internal static class OrderReports

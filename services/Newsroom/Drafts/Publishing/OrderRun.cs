@@ -1,6 +1,6 @@
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The end of one attempt at an order. Without a problem, the order is finished.</summary>
 /// <param name="Progress">The steps that are left.</param>

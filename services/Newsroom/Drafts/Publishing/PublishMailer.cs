@@ -2,13 +2,13 @@ using Broadsheet.Clients.Audience;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Audit;
-using Broadsheet.Newsroom.Drafts.Orders;
 using Broadsheet.Newsroom.Layout;
+using Broadsheet.Newsroom.Newsletters;
 using Broadsheet.Site;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 
-namespace Broadsheet.Newsroom.Newsletters;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Mails an article that an editor has just published or scheduled.</summary>
 internal sealed class PublishMailer(

@@ -1,4 +1,4 @@
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The reason why an order must not send its article. One that has arrived is still recorded.</summary>
 internal enum OrderStop

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The fields that publishing sends: the draft's edits, and the choices of the dialog.</summary>
 /// <param name="Edits">The edits as a merge patch.</param>

@@ -1,4 +1,4 @@
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Api;
 
 /// <summary>Tells whether the publishing of a draft is unfinished.</summary>
 /// <param name="IsUnfinished">Whether steps are left. The site does them by itself.</param>

@@ -2,7 +2,7 @@ using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Keeps the unfinished orders, and lets one process at a time work on each.</summary>
 internal sealed class OrderStore(DocumentCollection<StoredOrder> orders, TimeProvider time, ILogger<OrderStore> logger)

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The steps of an order that are left, and what the others have found out.</summary>
 /// <param name="Steps">The steps, the next first.</param>
@@ -19,7 +19,7 @@ internal sealed record OrderProgress(IReadOnlyList<PublishStep> Steps, string? A
     /// <summary>The static page that was stored.</summary>
     public StaticPageReport? Page { get; init; }
 
-    /// <summary>See <see cref="Publishing.PublishReport.Outcome"/>; null until the draft is marked.</summary>
+    /// <summary>See <see cref="PublishReport.Outcome"/>; null until the draft is marked.</summary>
     public string? Outcome { get; init; }
 
     /// <summary>Effects that the editor may not expect.</summary>

@@ -1,6 +1,6 @@
 using Broadsheet.Newsroom.Audit;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Gives the audit entries of an order fixed ids, so that a repeated step adds none.</summary>
 internal static class OrderAudit

@@ -1,10 +1,10 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Drafts.Api;
+using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Api;
 
 /// <summary>Shows and cancels the unfinished publishing of a draft.</summary>
 internal static class OrdersApi

@@ -1,10 +1,9 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
-using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>
 /// Carries an order out step by step, and stores its progress after each. A refusal before the article has changed ends

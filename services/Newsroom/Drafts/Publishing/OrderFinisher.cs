@@ -5,7 +5,7 @@ using Broadsheet.Site.Terms;
 using Broadsheet.Stores.Documents;
 using Microsoft.Extensions.Options;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Finishes the orders that a crash or an outage has left, in the name of whoever gave them.</summary>
 internal sealed class OrderFinisher(

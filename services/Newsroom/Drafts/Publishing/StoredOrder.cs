@@ -1,10 +1,9 @@
 using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
-using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Stores.Documents;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>An editor's order to publish a draft. It is removed when its last step is done.</summary>
 internal sealed record StoredOrder : ExtensibleRecord, IDocument

@@ -1,12 +1,10 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Audit;
-using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
-using Broadsheet.Newsroom.Newsletters;
-using static Broadsheet.Newsroom.Drafts.Orders.PublishStep;
+using static Broadsheet.Newsroom.Drafts.Publishing.PublishStep;
 
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>Hands each step to its owner. A refusal is a problem, and no answer is an exception.</summary>
 internal sealed class StepRunner(

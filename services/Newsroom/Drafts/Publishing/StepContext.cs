@@ -1,4 +1,4 @@
-namespace Broadsheet.Newsroom.Drafts.Orders;
+namespace Broadsheet.Newsroom.Drafts.Publishing;
 
 /// <summary>The order to which a step belongs.</summary>
 /// <param name="Order">The order.</param>
