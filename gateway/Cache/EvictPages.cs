@@ -19,6 +19,7 @@ internal sealed class EvictPages(
     CdnPurger cdn,
     LiveHub live,
     IBus bus,
+    BusConnectionMonitor connection,
     TimeProvider time
 ) : IConsumer<PagesChanged>
 {
@@ -39,7 +40,7 @@ internal sealed class EvictPages(
         warm.QueueChanged(changed);
         cdn.Hurry();
         live.QueueChanges(changed);
-        return RemovalReceipts.PublishAsync(
+        var receipts = RemovalReceipts.PublishAsync(
             bus,
             GatewayService.ServiceName,
             changed.Withdrawn.Concat(
@@ -48,5 +49,6 @@ internal sealed class EvictPages(
             time.Now(),
             context.CancellationToken
         );
+        return connection.WaitUnlessStalledAsync(receipts);
     }
 }

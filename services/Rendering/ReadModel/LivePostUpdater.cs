@@ -15,7 +15,13 @@ namespace Broadsheet.Rendering.ReadModel;
 /// Stores posts of live blogs in the read model. Then all gateways drop the pages that show them, and open pages get
 /// each post as markup: it is rendered once, however many pages are open.
 /// </summary>
-internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteOptions> site, TimeProvider time)
+internal sealed class LivePostUpdater(
+    IReadModel model,
+    IBus bus,
+    BusConnectionMonitor connection,
+    IOptions<SiteOptions> site,
+    TimeProvider time
+)
 {
     /// <summary>
     /// Stores posts and publishes the change. Open pages are told only if it <paramref name="isNews"/>, and not when
@@ -62,7 +68,7 @@ internal sealed class LivePostUpdater(IReadModel model, IBus bus, IOptions<SiteO
             },
             cancellation
         );
-        await (waitForEvents?.Invoke(publishing) ?? publishing);
+        await (waitForEvents ?? connection.WaitUnlessStalledAsync)(publishing);
     }
 
     private static IReadOnlyList<string> GetTags(IEnumerable<LivePost> posts) =>

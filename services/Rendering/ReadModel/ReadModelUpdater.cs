@@ -15,14 +15,25 @@ internal sealed partial class ReadModelUpdater
 {
     private readonly IReadModel model;
     private readonly IBus bus;
+    private readonly BusConnectionMonitor connection;
     private readonly TimeProvider time;
     private readonly ILogger<ReadModelUpdater> logger;
     private readonly RequestBatcher<ArticlePublished> batcher;
     private volatile bool isComplete;
 
-    public ReadModelUpdater(IReadModel model, IBus bus, TimeProvider time, ILogger<ReadModelUpdater> logger)
+    public ReadModelUpdater(
+        IReadModel model,
+        IBus bus,
+        BusConnectionMonitor connection,
+        TimeProvider time,
+        ILogger<ReadModelUpdater> logger
+    )
     {
-        (this.model, this.bus, this.time, this.logger) = (model, bus, time, logger);
+        this.model = model;
+        this.bus = bus;
+        this.connection = connection;
+        this.time = time;
+        this.logger = logger;
         batcher = new((versions, cancellation) => UpdateBatchAsync(versions, receipts: true, cancellation));
     }
 
@@ -124,7 +135,7 @@ internal sealed partial class ReadModelUpdater
             cancellation
         );
         var publishing = Task.WhenAll(pages, SendReceiptsAsync(receipts ? stored : [], now, cancellation));
-        await (waitForEvents?.Invoke(publishing) ?? publishing);
+        await (waitForEvents ?? connection.WaitUnlessStalledAsync)(publishing);
         foreach (var version in complete)
             SiteMetrics.RecordNewest("pages", version.StoredAt);
     }

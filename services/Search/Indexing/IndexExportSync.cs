@@ -88,7 +88,9 @@ internal abstract partial class IndexExportSync(
             SiteMetrics.RecordStep("indexed", change.StoredAt, Context.Time.Now());
         }
         var indexed = versions.Zip(results).Where(write => write.Second.Error is null);
-        await SendReceiptsAsync([.. indexed.Select(write => (write.First, write.Second.Version))], cancellation);
+        await Context.Bus.WaitUnlessStalledAsync(
+            SendReceiptsAsync([.. indexed.Select(write => (write.First, write.Second.Version))], cancellation)
+        );
         // The other articles are indexed anyway. The exception makes the bus retry the whole batch.
         if (results.FirstOrDefault(result => result.Error is not null).Error is { } failure)
             ExceptionDispatchInfo.Throw(failure);

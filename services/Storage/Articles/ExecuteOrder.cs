@@ -13,6 +13,7 @@ internal sealed class ExecuteOrder(
     DuplicateResolver duplicates,
     ReleaseGuard guard,
     IBus bus,
+    BusConnectionMonitor connection,
     TimeProvider time
 ) : IConsumer<ArticleOrdered>, IConsumer<EventBatch<ArticleOrdered>>
 {
@@ -38,7 +39,7 @@ internal sealed class ExecuteOrder(
     {
         // Without a receipt, Ingestion sends the order again.
         if (await ExecuteAndAnnounceAsync(order, cancellation) is { } receipt)
-            await bus.PublishCancellableAsync(receipt, cancellation);
+            await connection.WaitUnlessStalledAsync(bus.PublishCancellableAsync(receipt, cancellation));
     }
 
     /// <summary>Executes an order. Returns its receipt, or null if the article is not here yet.</summary>

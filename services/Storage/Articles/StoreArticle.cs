@@ -13,7 +13,8 @@ internal sealed class StoreArticle(
     StoryLinker storyLinker,
     ReleaseGuard guard,
     ArticleAnnouncer announcer,
-    IBus bus
+    IBus bus,
+    BusConnectionMonitor connection
 ) : IConsumer<ArticleReceived>, IConsumer<EventBatch<ArticleReceived>>
 {
     public Task Consume(ConsumeContext<ArticleReceived> context) =>
@@ -48,6 +49,24 @@ internal sealed class StoreArticle(
             .Where(pair => pair.Second is { IsCompletedSuccessfully: true, Result: not null })
             .Select(pair => (Received: pair.First, Stored: pair.Second.Result!))
             .ToList();
+        await connection.WaitUnlessStalledAsync(AnnounceAsync(completed, cancellation));
+        await allStored;
+    }
+
+    /// <summary>Stores a copy that has come over HTTP. Returns its receipt, or null if it must wait.</summary>
+    public async Task<ArticleStored?> StoreDirectlyAsync(ArticleReceived received, CancellationToken cancellation)
+    {
+        if (await StoreAsync(received, cancellation) is not { } stored)
+            return null;
+        await editor.TryAnnounceAsync(stored.Article, stored.Before, cancellation);
+        return CreateReceipt(received, stored);
+    }
+
+    private async Task AnnounceAsync(
+        List<(ArticleReceived Received, StoreResult Stored)> completed,
+        CancellationToken cancellation
+    )
+    {
         await Task.WhenAll(
             completed.SelectMany(result =>
                 result
@@ -66,16 +85,6 @@ internal sealed class StoreArticle(
             null,
             cancellation
         );
-        await allStored;
-    }
-
-    /// <summary>Stores a copy that has come over HTTP. Returns its receipt, or null if it must wait.</summary>
-    public async Task<ArticleStored?> StoreDirectlyAsync(ArticleReceived received, CancellationToken cancellation)
-    {
-        if (await StoreAsync(received, cancellation) is not { } stored)
-            return null;
-        await editor.TryAnnounceAsync(stored.Article, stored.Before, cancellation);
-        return CreateReceipt(received, stored);
     }
 
     private static ArticleStored CreateReceipt(ArticleReceived received, StoreResult stored) =>

@@ -112,6 +112,32 @@ public sealed class HeldStoryTests(HeldStorySite site, ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_restarted_Rendering_empties_its_queue_during_a_memory_alarm()
+    {
+        var rendering = site["rendering"];
+        await rendering.KillAsync();
+        var stories = new List<TestStory>();
+        while (stories.Count < 80)
+            stories.Add(await StoreAsync(null));
+        await Poll.UntilAsync("a backlog", async () => await CountWaitingAsync() >= stories.Count / 2);
+
+        await site.DuringAsync("alarm", async () =>
+        {
+            rendering.Launch();
+            await Poll.UntilAsync("an empty queue", async () => await CountWaitingAsync() == 0);
+            Assert.Contains("memory", await BrokerControl.RunAsync(site, "eval rabbit_alarm:get_alarms()."));
+        });
+
+        await stories[^1].WaitForPageAsync(stories[^1].Marker);
+
+        async Task<int> CountWaitingAsync()
+        {
+            var queues = await BrokerControl.RunAsync(site, "list_queues name messages");
+            return int.Parse(queues.Split('\n').Single(line => line.StartsWith("show-article")).Split('\t')[1]);
+        }
+    }
+
+    [Fact]
     public async Task A_release_waits_while_Ingestion_is_down_and_Storage_says_so()
     {
         var story = await StoreAsync(site.Now.AddSeconds(10));

@@ -6,6 +6,7 @@ using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Rendering.Pages;
@@ -104,9 +105,18 @@ internal sealed class SimulatedSite : IAsyncDisposable
             new StoryLinker(store, Editor, announcer, options, Time),
             guard,
             announcer,
-            bus
+            bus,
+            new(NullLogger<BusConnectionMonitor>.Instance)
         );
-        Orders = new ExecuteOrder(store, Editor, duplicates, guard, bus, Time);
+        Orders = new ExecuteOrder(
+            store,
+            Editor,
+            duplicates,
+            guard,
+            bus,
+            new(NullLogger<BusConnectionMonitor>.Instance),
+            Time
+        );
         sweep = new AnnouncementSweep(
             store,
             announcer,

@@ -1,4 +1,5 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
@@ -25,6 +26,7 @@ internal static class StorageServices
             .AddSingleton<StoryLinker>()
             .AddSingleton(Options.Create(new StorageOptions()))
             .AddSingleton(Options.Create(new SiteOptions()))
+            .AddSingleton<BusConnectionMonitor>()
             .AddSingleton<StoreArticle>()
             .AddSingleton<ExecuteOrder>()
             .AddSingleton<ArticleEditor>()

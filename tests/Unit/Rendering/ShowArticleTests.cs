@@ -30,6 +30,7 @@ public sealed class ShowArticleTests : IAsyncLifetime
             .AddSingleton(services => new ReadModelUpdater(
                 model,
                 services.GetRequiredService<IBus>(),
+                new(NullLogger<BusConnectionMonitor>.Instance),
                 new FakeTimeProvider(ArticleSamples.Noon),
                 NullLogger<ReadModelUpdater>.Instance
             ))

@@ -1,9 +1,11 @@
 using Broadsheet.Contracts;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
 using MassTransit;
 using MassTransit.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
@@ -30,6 +32,7 @@ public sealed class ShowLivePostTests : IAsyncLifetime
             .AddSingleton(services => new LivePostUpdater(
                 model,
                 services.GetRequiredService<IBus>(),
+                new(NullLogger<BusConnectionMonitor>.Instance),
                 Options.Create(new SiteOptions()),
                 new FakeTimeProvider(ArticleSamples.Noon)
             ))

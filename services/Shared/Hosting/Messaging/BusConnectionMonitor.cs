@@ -14,6 +14,7 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
     private bool? connected;
     private volatile bool stopping;
     private volatile bool isStalled;
+    private volatile TaskCompletionSource stall = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Whether all queues are connected and the broker delivers. False before the first connection.</summary>
     public bool IsConnected
@@ -88,6 +89,12 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
         void OnLost() => lost.TrySetResult();
     }
 
+    /// <summary>
+    /// Waits for a consumer's events to be published, but not while the broker blocks publishers. The consumer then
+    /// goes on, because its backlog may be the cause. Use it only for events whose loss a sweep or a reconnect repairs.
+    /// </summary>
+    public async Task WaitUnlessStalledAsync(Task publishing) => await await Task.WhenAny(publishing, stall.Task);
+
     Task IReceiveEndpointObserver.Ready(ReceiveEndpointReady ready) => UpdateQueueAsync(ready, true);
 
     Task IReceiveEndpointObserver.Faulted(ReceiveEndpointFaulted faulted) => UpdateQueueAsync(faulted, false);
@@ -118,6 +125,10 @@ public sealed partial class BusConnectionMonitor(ILogger<BusConnectionMonitor> l
         lock (queues)
         {
             var isChange = isStalled != isStalledNow && connected == true;
+            if (isStalledNow)
+                stall.TrySetResult();
+            else if (isStalled)
+                stall = new(TaskCreationOptions.RunContinuationsAsynchronously);
             isStalled = isStalledNow;
             if (!isChange || stopping)
                 return;

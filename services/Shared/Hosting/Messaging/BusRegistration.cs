@@ -6,6 +6,7 @@ using MassTransit;
 using MassTransit.Logging;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -18,8 +19,8 @@ namespace Broadsheet.Hosting.Messaging;
 /// </summary>
 /// <remarks>
 /// Consumers publish through <see cref="IBus"/>, never through their consume context. The context writes to the channel
-/// on which the event came. When the broker dies, such a write can hang on the dead channel, and the queue is not
-/// reopened until every event from it has ended.
+/// on which the event came, so a broker's alarm would block the queue. With RabbitMQ, <see cref="IBus"/> is the
+/// <see cref="PublishingBus"/>.
 /// </remarks>
 public static class BusRegistration
 {
@@ -58,7 +59,11 @@ public static class BusRegistration
         });
         var broker = ReadBrokerAddress(builder.Configuration);
         if (broker is not null)
+        {
             builder.AddQueueLengthWarning(broker);
+            // Before the consumers, so that it stops after them.
+            builder.Services.AddHostedService(provider => provider.GetRequiredService<PublishingBus>());
+        }
         var services = consumers.ToArray();
         if (builder.Services.Any(service => service.ServiceType == typeof(SiteRecords)))
         {
@@ -232,6 +237,8 @@ public static class BusRegistration
                 rabbit.ConfigureEndpoints(context);
             }
         );
+        bus.AddSingleton(services => CreatePublishingBus(broker, services));
+        bus.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<PublishingBus>().Bus));
         bus.AddSingleton<Job>(services => new BusReconnector(
             services.GetRequiredService<BusConnectionMonitor>(),
             broker,
@@ -240,6 +247,18 @@ public static class BusRegistration
         ));
         bus.AddSingleton<Job>(services => ActivatorUtilities.CreateInstance<BrokerProbe>(services, broker));
         bus.AddSingleton<Job>(services => ActivatorUtilities.CreateInstance<RetiredQueueCleaner>(services, broker));
+    }
+
+    private static PublishingBus CreatePublishingBus(Uri broker, IServiceProvider services)
+    {
+        LogContext.ConfigureCurrentLogContextIfNull(services);
+        return new(
+            Bus.Factory.CreateUsingRabbitMq(rabbit =>
+            {
+                rabbit.Host(broker, "broadsheet-publisher", host => host.Heartbeat(Heartbeat));
+                rabbit.ConfigureJsonSerializerOptions(WithoutIndentation);
+            })
+        );
     }
 
     // MassTransit indents by default, and each consumer would read past the spaces several times.

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Storage;
 using Broadsheet.Storage.Articles;
@@ -77,8 +78,24 @@ internal sealed class ReleaseSite : IDisposable
         var guard = new ReleaseGuard(ListWaitingAsync, store, Editor, options, Time, NullLogger<ReleaseGuard>.Instance);
         var duplicates = new DuplicateResolver(store, Editor, options, Time);
         var linker = new StoryLinker(store, Editor, announcer, options, Time);
-        receiver = new StoreArticle(Editor, duplicates, linker, guard, announcer, bus);
-        orders = new ExecuteOrder(store, Editor, duplicates, guard, bus, Time);
+        receiver = new StoreArticle(
+            Editor,
+            duplicates,
+            linker,
+            guard,
+            announcer,
+            bus,
+            new(NullLogger<BusConnectionMonitor>.Instance)
+        );
+        orders = new ExecuteOrder(
+            store,
+            Editor,
+            duplicates,
+            guard,
+            bus,
+            new(NullLogger<BusConnectionMonitor>.Instance),
+            Time
+        );
         Sweep = new AnnouncementSweep(
             store,
             announcer,
