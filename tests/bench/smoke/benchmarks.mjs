@@ -56,6 +56,7 @@ export const benchmarks = {
     needs: ['chromium'],
   },
   desk: { commands: [run('desk --small 50 --large 50 --rounds 1')] },
+  publish: { commands: [run('publish --drafts 2 --rounds 1 --articles 20 --crawlers 2 --baseline "$BUILD"')] },
   // The operations need an archive of a hundred days.
   growth: { commands: [run('growth --small 100000 --large 101000 --rounds 1')], needs: ['backing'], minutes: 40 },
   calendar: { commands: [run('calendar --small 2000 --large 2000 --stories 8 --rounds 1')], needs: ['backing'] },
