@@ -85,6 +85,8 @@ public sealed class AdminModule() : SiteModule(ModuleManifest.Find("admin"))
         bus.AddConsumer<QueuePurges>();
     }
 
+    public override void Use(IApplicationBuilder app) => app.UseOps();
+
     public override void Map(IEndpointRouteBuilder routes)
     {
         var (api, operators) = (routes.GetApi(SectionReach.None), routes.GetOperatorApi());

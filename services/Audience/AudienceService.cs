@@ -1,4 +1,5 @@
 using Broadsheet.Api;
+using Broadsheet.Api.Retries;
 using Broadsheet.Audience.Account;
 using Broadsheet.Audience.Api;
 using Broadsheet.Audience.Comments;
@@ -85,6 +86,9 @@ public sealed class AudienceService() : SiteModule(ModuleManifest.Find(Name))
             account =>
             {
                 account.UseGatewayHeaders();
+                account.UseFormResults(AccountPages.FindSessionToken, context =>
+                    Results.Redirect(FormResults.GetUrl(context.Request))
+                );
                 account.Use(account.ApplicationServices.GetRequiredService<AccountPages>().ExplainFullDiskAsync);
                 account.Use(account.ApplicationServices.GetRequiredService<AccountPages>().ExplainMissingAsync);
             }

@@ -1,7 +1,6 @@
 using Broadsheet.Admin;
 using Broadsheet.Admin.Access;
 using Broadsheet.Api;
-using Broadsheet.Api.Retries;
 using Broadsheet.Clients;
 using Broadsheet.Contracts;
 using Broadsheet.Fetching;
@@ -72,7 +71,7 @@ public sealed class IngestionService() : SiteModule(ModuleManifest.Find(ServiceO
         builder.Services.AddIngestionBackup();
         builder.Services.AddDocuments(Manifest.Service, ChangeLog.Schema);
         builder.Services.AddDocuments(Manifest.Service, SubscriptionStore.Schema);
-        builder.Services.AddIdempotency(Manifest.Service);
+        builder.Services.AddRequestRecords(Manifest.Service);
 
         static IngestionOptions GetOptions(IServiceProvider services) =>
             services.GetRequiredService<IOptions<IngestionOptions>>().Value;

@@ -1,4 +1,4 @@
-using Broadsheet.Api.Retries;
+using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Backup;
@@ -81,7 +81,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         builder.Services.AddHostedService<StartBanner>();
         builder.Services.AddDocuments(Name, AuditEntry.Schema);
         builder.Services.AddScoped<AuditLog>();
-        builder.Services.AddIdempotency(Name);
+        builder.Services.AddRequestRecords(Name);
         builder.AddDrafts();
         builder.AddDesk();
         builder.Services.AddSingleton<HelpSearch>().AddScoped<HelpPages>();
@@ -112,6 +112,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         {
             newsroom.UseGatewayHeaders();
             newsroom.UseMiddleware<SessionMiddleware>();
+            newsroom.UseWhen(context => !context.Request.Path.StartsWithSegments("/api"), ResultCookie.UseResultCookie);
             newsroom.UseMiddleware<AccessMiddleware>();
         });
 

@@ -46,6 +46,7 @@ internal static class WebhooksApi
             .ProducesProblem(404);
         api.MapPost("/webhooks/{id}/replay", ReplayAsync)
             .Accepts<ReplayRequest>("application/json")
+            .Audit("webhook.replayed")
             .WithSummary("Redeliver messages with the same ids")
             .WithDescription(
                 "By default it resends those of the last three days that were not accepted, and never a version older "

@@ -84,6 +84,9 @@ public sealed class NewsroomPeopleTests(NewsroomPeopleTests.Fixture fixture)
         await page.FillAsync("[name=code]", AuthenticatorApp.GetCode(key));
         await ClickAsync(page, "Turn on");
         await Expect(page.Locator("pre")).ToHaveTextAsync(new Regex(@"^(\w{5}-\w{5}\s*){10}$"));
+        var codes = await page.InnerTextAsync("pre");
+        await page.ReloadAsync();
+        await Expect(page.Locator("pre")).ToHaveTextAsync(codes);
         await tab.CheckAsync("recovery-codes");
         await page.GetByText("I have saved them").TapAsync();
         await page.SelectOptionAsync("[name=language]", "fa");

@@ -105,7 +105,7 @@ internal sealed class OperatorSessionService(ApiKeyVerifier keys, IOperatorSessi
         SetCookie(context, "", TimeSpan.Zero);
     }
 
-    private static string? GetToken(HttpContext context) =>
+    public static string? GetToken(HttpContext context) =>
         context.Request.Cookies[CookieName(context)] is { Length: 2 * TokenBytes } token ? token : null;
 
     private static void SetCookie(HttpContext context, string token, TimeSpan life) =>

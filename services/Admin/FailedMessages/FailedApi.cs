@@ -30,6 +30,7 @@ internal static class FailedApi
                 ToResult(await failed.RetryAsync(null, cancellation))
             )
             .WithMetadata(new SingleLookup("POST /api/failed/{id}/retry retries one message or group."))
+            .Audit("failed.retried")
             .WithSummary("Retry all failed messages")
             .WithDescription(
                 "The messages leave the list, and return if they fail again. Those that are none of the site's events "
@@ -41,6 +42,7 @@ internal static class FailedApi
                 async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                     ToResult(await failed.RetryAsync(id, cancellation))
             )
+            .Audit("failed.retried")
             .WithSummary("Retry a failed message or a whole group")
             .WithDescription(
                 "The messages leave the list, and return if they fail again. A message that is none of the site's "
@@ -52,6 +54,7 @@ internal static class FailedApi
                 ToResult(await failed.DropAsync(null, cancellation))
             )
             .WithMetadata(new SingleLookup("DELETE /api/failed/{id} drops one message or group."))
+            .Audit("failed.dropped")
             .WithSummary("Drop all failed messages; articles that were never stored are lost")
             .WithDescription(
                 "This cannot be undone. The sender of a lost article must send it again. The response has the number "
@@ -60,6 +63,7 @@ internal static class FailedApi
         api.MapDelete("/failed/{id}", async (string id, FailedMessageService failed, CancellationToken cancellation) =>
                 ToResult(await failed.DropAsync(id, cancellation))
             )
+            .Audit("failed.dropped")
             .WithSummary("Drop a failed message or a whole group")
             .WithDescription(
                 "This cannot be undone. An article that was never stored is lost with its message, so its sender must "

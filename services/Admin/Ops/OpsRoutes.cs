@@ -1,6 +1,7 @@
 using Broadsheet.Admin.Access;
 using Broadsheet.Api;
 using Broadsheet.Api.Ops;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Localization;
@@ -14,6 +15,13 @@ namespace Broadsheet.Admin.Ops;
 internal static class OpsRoutes
 {
     private const string FirstPage = "/ops/sources";
+
+    /// <summary>Adds the middleware of the pages. Newsroom, which sends a key, has its own.</summary>
+    public static void UseOps(this IApplicationBuilder app) =>
+        app.UseWhen(
+            context => context.Request.Path.StartsWithSegments("/ops") && context.Request.Headers.Authorization is [],
+            ops => ops.UseFormResults(OperatorSessionService.GetToken, _ => Results.Redirect(FirstPage))
+        );
 
     public static void MapOps(this IEndpointRouteBuilder routes)
     {
@@ -81,7 +89,7 @@ internal static class OpsRoutes
         return
             request.IsFromNewsroom
             || OperatorSessionService.IsOwnForm(context, request.Page.FormToken!, form.Value["proof"])
-            ? await next(invocation)
+            ? await ApiAudit.RecordNotedActsAsync(invocation, next)
             : Refuse(new Problem(request.Page["refused.form"], 403));
 
         IResult Refuse(Problem problem) =>

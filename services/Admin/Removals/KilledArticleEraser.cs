@@ -30,6 +30,7 @@ internal sealed partial class KilledArticleEraser(
         var found = await storage.FindErasureScopeAsync(id, cancellation);
         if (found.Value is not { } scope)
             return found.Problem!;
+        await unfinished.BeginAsync(new(scope.Id, IsPicture: false, by));
         string[] ids = [scope.Id, .. scope.Copies];
         string[] media = [.. scope.Media.Union(await cleanup.ListMediaAsync(ids, cancellation))];
         var kept = await cleanup.DeleteRecordsAsync(ids, media, cancellation);

@@ -3,7 +3,7 @@ using Broadsheet.Stores.Documents;
 
 namespace Broadsheet.Admin.Removals;
 
-/// <summary>An erasure or a picture's kill that an outage has interrupted.</summary>
+/// <summary>An erasure or a picture's kill that has begun and is not finished.</summary>
 /// <param name="Id">Id of the article or the picture.</param>
 /// <param name="IsPicture">Whether it is a picture's kill.</param>
 /// <param name="By">The key or person that has ordered it.</param>
@@ -18,4 +18,7 @@ internal sealed record UnfinishedRemoval(string Id, bool IsPicture, string? By, 
         RetentionReason = "The name of whoever ordered a removal is needed until it is finished.",
         IsBackedUp = false,
     };
+
+    /// <summary>Time until which its own request is expected to finish it; null if that has failed.</summary>
+    public DateTimeOffset? RunningUntil { get; init; }
 }

@@ -17,6 +17,7 @@ internal static class SamplesApi
             );
         api.MapDelete("/samples", RemoveAsync)
             .WithMetadata(new SingleLookup("To remove one sample, kill and erase its article."))
+            .Audit("samples.removed")
             .WithSummary("Remove the samples for good; after status 202, repeat the request until it returns 200")
             .WithDescription(
                 "It erases the sample articles first, and removes the sample files once every process has confirmed "

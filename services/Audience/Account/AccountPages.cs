@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Broadsheet.Api.Retries;
 using Broadsheet.Clients.Rendering;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
@@ -6,6 +7,7 @@ using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Site.Languages;
 using Broadsheet.Site.Legal;
+using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Microsoft.Extensions.Options;
 
@@ -14,6 +16,14 @@ namespace Broadsheet.Audience.Account;
 /// <summary>Has Rendering make the readers' pages.</summary>
 internal sealed class AccountPages(RenderingServiceClient rendering, SiteRecords records, IOptions<SiteOptions> site)
 {
+    /// <summary>The reader's cookie as it is after the response, which may set or delete it.</summary>
+    public static string? FindSessionToken(HttpContext context)
+    {
+        var name = ReaderCookie.GetName(context.Request.IsHttps);
+        var changed = context.Response.GetTypedHeaders().SetCookie.LastOrDefault(cookie => cookie.Name == name);
+        return changed?.Value.Value ?? context.Request.Cookies[name];
+    }
+
     /// <summary>A text of the readers' interface, as the site has worded it.</summary>
     public string GetText(string language, string key) => site.Value.GetReaderTexts(language)[key];
 
@@ -43,10 +53,16 @@ internal sealed class AccountPages(RenderingServiceClient rendering, SiteRecords
     }
 
     /// <summary>The page that an endpoint of Rendering makes of a view; null while Rendering is down.</summary>
-    public async Task<IResult?> TryRenderAsync(string path, object view, int status) =>
-        await rendering.RenderPageAsync(path, view, CancellationToken.None).OrNullIfUnavailableAsync() is { } page
-            ? new Page(page, status)
-            : null;
+    public async Task<IResult?> TryRenderAsync(string path, object view, int status)
+    {
+        if (
+            await rendering.RenderPageAsync(path, view, CancellationToken.None).OrNullIfUnavailableAsync()
+            is not { } page
+        )
+            return null;
+        var result = new Page(page, status);
+        return status == StatusCodes.Status200OK ? FormResults.Keep(result) : result;
+    }
 
     public Task<IResult> ShowExpiredAsync() =>
         ShowAsync(new(AccountStep.SignUp, site.Value.Language, AccountNotice.LinkExpired), StatusCodes.Status410Gone);

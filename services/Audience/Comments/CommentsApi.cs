@@ -120,11 +120,12 @@ internal static class CommentsApi
                     var stored = await moderator.WriteAsync(body, GetSections(request));
                     if (!stored.Ok)
                         return stored.Problem;
-                    await ApiAudit.RecordAsync(request, "comment.written", stored.Value.Id);
+                    ApiAudit.Note(request, "comment.written", stored.Value.Id);
                     return await lister.FindAsync(stored.Value.Id, sections: null);
                 })
             )
             .Accepts<StaffComment>("application/json")
+            .AuditNotedActs()
             .WithSummary("Publish a comment with the staff badge")
             .WithDescription(
                 "It appears at once, even in a closed thread. The response is 409 if the article is off the site, its "
@@ -137,12 +138,13 @@ internal static class CommentsApi
                 {
                     var outcomes = await moderator.DecideAsync(body, GetSections(request));
                     foreach (var done in outcomes.Value?.Where(outcome => outcome.Detail is null) ?? [])
-                        await ApiAudit.RecordAsync(request, body.GetAuditAction(), body.GetAuditSubject(done.Id));
+                        ApiAudit.Note(request, body.GetAuditAction(), body.GetAuditSubject(done.Id));
                     return outcomes;
                 })
             )
             .AllowDiskReserve()
             .Accepts<CommentOrder>("application/json")
+            .AuditNotedActs()
             .WithSummary("Approve, reject, feature, unfeature or delete comments; the response has each outcome")
             .WithDescription(
                 "It applies one `action` to up to 100 `ids`, and a rejection needs a `reason`. The response is 200 "
@@ -196,12 +198,13 @@ internal static class CommentsApi
                 {
                     var banned = await desk.BanAsync(id, body);
                     if (banned.Ok)
-                        await ApiAudit.RecordAsync(request, "comment.banned", $"{id} {body.Reason}");
+                        ApiAudit.Note(request, "comment.banned", $"{id} {body.Reason}");
                     return banned;
                 })
             )
             .AllowDiskReserve()
             .Accepts<BanOrder>("application/json")
+            .AuditNotedActs()
             .WithSummary("Ban a member from commenting, and optionally remove all their comments")
             .WithDescription(
                 "It needs a `reason`, and replaces any earlier ban. Without an `end` it lasts until you lift it. A "

@@ -1,4 +1,3 @@
-using Broadsheet.Api;
 using Broadsheet.Api.Ops;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
@@ -21,8 +20,6 @@ internal static class ExportPages
         if (ExportDownload.ParsePartSize(request.Form["partSize"]) is not { } partBytes)
             return await ShowAsync(request, download, new(request.Page["export.badSize"]));
         request.Record(ExportsApi.Act);
-        if (!request.IsFromNewsroom)
-            await ApiAudit.RecordAsync(request.Context.RequestServices, ExportsApi.Act, null, keyId: "", "operator");
         if (await download.SendAsync(request.Context, partBytes) is not { } problem)
             return Results.Empty;
         request.Context.Response.Headers.Remove(OpsHeaders.Act);

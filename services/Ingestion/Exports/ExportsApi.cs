@@ -57,7 +57,7 @@ internal static class ExportsApi
                 .At("partSize")
                 .ToHttpResult();
         // Before the first byte, because a download that is stopped has also taken readers' addresses.
-        await ApiAudit.RecordAsync(context.Request, Act, null);
+        await ApiAudit.RecordAsync(context, Act);
         return (await download.SendAsync(context, partBytes))?.ToHttpResult() ?? Results.Empty;
     }
 

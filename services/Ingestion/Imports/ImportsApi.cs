@@ -72,6 +72,7 @@ internal static class ImportsApi
             .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "application/xml", "application/json", "*/*")
+            .Audit("import.uploaded", (ArchiveImport import) => import.Name)
             .WithSummary("Import an export of WordPress (WXR), Ghost (JSON) or Disqus (XML or gzip)")
             .WithDescription(
                 "Send the file as the body, or name an `upload`. It is read in the background: poll the URL in "
@@ -160,6 +161,7 @@ internal static class ImportsApi
                 RespondAsync(imports.StartAsync(id, download, cancellation))
             )
             .RequireSpareDisk()
+            .Audit("import.started", (ArchiveImport import) => import.Name)
             .WithSummary("Start an import after its dry run; download=false fetches no media")
             .WithDescription(
                 "It runs in the background: poll the import until it has ended. Starting a running or finished import "
@@ -176,6 +178,7 @@ internal static class ImportsApi
         one.MapPost("/harmless", (string id, string? names, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.AllowAsync(id, SplitNames(names), cancellation))
             )
+            .Audit("import.harmless", (ArchiveImport import) => import.Name)
             .WithSummary(
                 "Declare names of a dry run's doubts harmless, with commas between them, and repeat the dry run"
             )
@@ -195,6 +198,7 @@ internal static class ImportsApi
                 RespondAsync(imports.CancelAsync(id, cancellation))
             )
             .AllowDiskReserve()
+            .Audit("import.cancelled", (ArchiveImport import) => import.Name)
             .WithSummary("Stop an import or discard a dry run; what is imported stays")
             .WithDescription(
                 "Its state becomes `cancelled`, and it cannot be started again. An import that is done or has failed "

@@ -85,19 +85,21 @@ internal static class ReviewRoutes
             null,
             ops.Aborted
         );
-        return report.Ok
-            ? ops.Finish("review", embargo > ops.Page.Now ? "review.scheduled" : "review.published")
-            : await ShowAsync(id, ops, desk, report.Problem);
+        if (!report.Ok)
+            return await ShowAsync(id, ops, desk, report.Problem);
+        var outcome = embargo > ops.Page.Now ? "scheduled" : "published";
+        ops.Record("inbox." + outcome, id);
+        return ops.Redirect("review", "review." + outcome);
     }
 
     private static async Task<IResult> RejectAsync(string id, OpsRequest ops, ReviewDesk desk)
     {
         var form = ops.Form;
         var request = new ReviewRequest { Tag = form["tag"], Reason = form["reason"] };
-        return
-            await desk.RejectAsync(id, request, RequestActor.GetName(ops.Context.Request), null, ops.Aborted)
-                is { } problem
-            ? await ShowAsync(id, ops, desk, problem)
-            : ops.Finish("review", "review.rejected");
+        var name = RequestActor.GetName(ops.Context.Request);
+        if (await desk.RejectAsync(id, request, name, null, ops.Aborted) is { } problem)
+            return await ShowAsync(id, ops, desk, problem);
+        ops.Record("inbox.rejected", id);
+        return ops.Redirect("review", "review.rejected");
     }
 }

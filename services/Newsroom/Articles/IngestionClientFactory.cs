@@ -1,3 +1,4 @@
+using Broadsheet.Api;
 using Broadsheet.Clients;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
@@ -47,13 +48,14 @@ internal sealed class IngestionClientFactory(
 
     private void Authorize(HttpRequestMessage request, Actor actor, string? scope)
     {
-        request.Headers.TryAddWithoutValidation(
-            "Authorization",
-            actor.Authorization ?? $"Bearer {ServiceToken.DeriveNewsroomKey(configuration)}"
-        );
+        var ownKey = ServiceToken.DeriveNewsroomKey(configuration);
+        request.Headers.TryAddWithoutValidation("Authorization", actor.Authorization ?? $"Bearer {ownKey}");
         actor.Person?.WriteTo(request);
         if (actor.Authorization is not null)
+        {
+            request.Headers.TryAddWithoutValidation(ApiAudit.NewsroomHeader, ownKey);
             return;
+        }
         var granted = Scopes.Where(pair => actor.May(pair.Permission)).Select(pair => pair.Scope);
         new OnBehalfOf(
             actor.Name,

@@ -1,3 +1,4 @@
+using Broadsheet.Contracts;
 using Broadsheet.Hosting.People;
 using Broadsheet.Newsroom.People;
 using Broadsheet.Stores.Documents;
@@ -16,6 +17,13 @@ internal static class AuditPrivacy
             CreateRule(_ => new(AuditEntry.ByUrl.Is(null), AuditEntry.ByAction.Contains("person.")), RemoveSubject) with
             {
                 Matches = (entry, person) => Person.DeriveId(entry.Subject ?? "") == person.Id,
+            },
+            CreateRule(
+                _ => new(AuditEntry.ByUrl.Is(null), AuditEntry.ByAction.Is(ActPerformed.Interrupted)),
+                RemoveSubject
+            ) with
+            {
+                Matches = (entry, person) => entry.Subject?.Contains(person.Id, StringComparison.Ordinal) == true,
             },
         ];
 

@@ -1,11 +1,32 @@
+using Broadsheet.Clients.Ingestion;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.Audit;
 
-/// <summary>Translates the codes in the subject of an audit entry. The log and its API keep the codes.</summary>
+/// <summary>Puts the subject of an audit entry into words. The log and its API keep the codes and ids.</summary>
 internal static class AuditSubject
 {
-    public static string? Describe(AuditEntry entry, UiText text)
+    /// <summary>The headlines of the articles that entries name only by id. The log must work without them.</summary>
+    public static async Task<Dictionary<string, string>> FindHeadlinesAsync(
+        IEnumerable<AuditEntry> entries,
+        IngestionClient api
+    )
+    {
+        var ids = entries
+            .Where(entry => entry.Url == "/newsroom/articles/" + entry.Subject)
+            .Select(entry => entry.Subject!)
+            .Distinct()
+            .ToList();
+        if (ids is [])
+            return [];
+        var found = await api.Articles.ListAsync(new(ids.Count) { Ids = string.Join(',', ids) }).CatchOutageAsync();
+        return (found.Value?.Articles ?? [])
+            .Where(article => !string.IsNullOrEmpty(article.Headline))
+            .ToDictionary(article => article.Id, article => article.Headline);
+    }
+
+    public static string? Describe(AuditEntry entry, Dictionary<string, string> headlines, UiText text)
     {
         if (entry.Subject is not { } subject)
             return null;
@@ -14,7 +35,7 @@ internal static class AuditSubject
             "settings.changed" or "settings.restored" => Translate(", ", "settings.field."),
             "comment.reject" => Translate(" ", "comments.reason."),
             "comment.threadChanged" => Translate(" ", "comments.mode."),
-            _ => subject,
+            _ => headlines.GetValueOrDefault(subject, subject),
         };
 
         string Translate(string separator, string keyPrefix) =>

@@ -1,3 +1,4 @@
+using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Newsroom.Access;
@@ -6,8 +7,8 @@ using MassTransit;
 
 namespace Broadsheet.Newsroom.Audit;
 
-/// <summary>Writes the acts of API keys into the audit log.</summary>
-[CatchUp(NotNeeded = "The act is done, and versions of articles and settings name their author too.")]
+/// <summary>Writes the acts of API keys and operators, and interrupted requests, into the audit log.</summary>
+[CatchUp(By = nameof(ActJournal))]
 internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsumer<ActPerformed>
 {
     public Task Consume(ConsumeContext<ActPerformed> context)
@@ -15,7 +16,9 @@ internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsu
         var act = context.Message;
         var url = act.Action.Split('.') switch
         {
-            ["article", not "erased"] => $"/newsroom/articles/{act.SubjectId}",
+            ["article", not "erased"] or ["proposal", _] or ["inbox", not "rejected"] =>
+                $"/newsroom/articles/{act.SubjectId}",
+            ["media", "uploaded" or "changed" or "reconverted"] => $"/newsroom/media/{act.SubjectId}",
             ["theme", _] => "/newsroom/settings/design",
             ["settings", _] => "/newsroom/settings/history",
             ["members", not "erased"] => $"/newsroom/members/{act.SubjectId}",
@@ -24,7 +27,7 @@ internal sealed class RecordAct(DocumentCollection<AuditEntry> entries) : IConsu
         var entry = new AuditEntry(
             act.Id.ToString("N"),
             act.PerformedAt,
-            Actor.KeyPrefix + act.KeyId,
+            act.ActorId ?? Actor.KeyPrefix + act.KeyId,
             act.By,
             act.Action,
             act.SubjectId,

@@ -1,3 +1,4 @@
+using Broadsheet.Api;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Hosting.Disk;
@@ -12,7 +13,7 @@ namespace Broadsheet.Newsroom.Guard;
 /// Guards every endpoint of Newsroom. Below <c>/api</c> an API key counts, below <c>/newsroom</c> a session. An
 /// endpoint that names no permission needs <see cref="Permissions.Administer"/>.
 /// </summary>
-internal sealed class AccessMiddleware(RequestDelegate next, FormerSection formerSection)
+internal sealed class AccessMiddleware(RequestDelegate next, FormerSection formerSection, ActJournal journal)
 {
     private const string SignInPath = "/newsroom/sign-in";
 
@@ -50,13 +51,29 @@ internal sealed class AccessMiddleware(RequestDelegate next, FormerSection forme
     {
         try
         {
-            await (HttpMethods.IsGet(context.Request.Method) ? next(context) : HangUp.IgnoreAsync(context, next));
+            await (HttpMethods.IsGet(context.Request.Method) ? next(context) : HangUp.IgnoreAsync(context, WriteAsync));
             return null;
         }
         catch (DiskFullException) when (!context.Response.HasStarted)
         {
             return new(text["error.diskFull"], StatusCodes.Status507InsufficientStorage);
         }
+    }
+
+    private Task WriteAsync(HttpContext context)
+    {
+        // Routing's own responses, such as 405, have no route.
+        if (
+            context.GetEndpoint() is not RouteEndpoint route
+            || route.Metadata.GetMetadata<UnwatchedWrite>() is not null
+        )
+            return next(context);
+        var actor = context.Features.Get<Actor>();
+        return journal.WatchAsync(context.Request, new(actor?.Name ?? "", ActorId: actor?.Id ?? ""), async () =>
+        {
+            await next(context);
+            return context.Response.StatusCode;
+        });
     }
 
     private static async Task<Problem?> CheckAsync(HttpContext context, UiText text)

@@ -1,3 +1,4 @@
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -9,8 +10,15 @@ internal static class PageResults
 {
     /// <summary>Renders a Razor component. The properties of an anonymous object are its parameters.</summary>
     public static IResult Render<T>(object? parameters = null, int status = StatusCodes.Status200OK)
-        where T : IComponent =>
-        new RazorComponentResult<T>(parameters ?? new { }) { StatusCode = status, PreventStreamingRendering = true };
+        where T : IComponent
+    {
+        var page = new RazorComponentResult<T>(parameters ?? new { })
+        {
+            StatusCode = status,
+            PreventStreamingRendering = true,
+        };
+        return status == StatusCodes.Status200OK ? FormResults.Keep(page) : page;
+    }
 
     /// <summary>Renders a page with a form. Its parameter <c>Error</c> gets the message of the problem.</summary>
     public static IResult RenderForm<T>(object parameters, Problem? problem)

@@ -55,6 +55,7 @@ internal static class LibraryRoutes
             .MapPatch("/{id}", async (string id, long? offset, HttpRequest request, LibraryEditor editor) =>
                 (await editor.Uploads.AppendAsync(id, offset ?? 0, request.Body)).ToResult()
             )
+            .Unwatched("The finished file has the entry.")
             .RequireSpareDisk()
             .WithMetadata(new DisableRequestSizeLimitAttribute());
         pages.MapRecordingEndpoints();

@@ -51,7 +51,7 @@ internal static class SettingsRoutes
         settings.MapInterfaceText();
         LanguageFileForms.Map(settings);
         settings.MapGet("/preview", PreviewVersionAsync);
-        settings.MapPost("/preview", PreviewFormAsync);
+        settings.MapPost("/preview", PreviewFormAsync).Unwatched("It stores nothing.");
         settings.MapGet("/history", (int? before, IngestionClient api) => ShowHistoryAsync(api, before));
         settings.MapPost("/history/{earlier:int}", RestoreAsync);
         pages.MapPost("/api/settings/pictures", async (HttpRequest request, IngestionClient api) =>

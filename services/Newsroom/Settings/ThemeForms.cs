@@ -51,7 +51,7 @@ internal static class ThemeForms
         var theme = await api.Settings.UploadThemeAsync(zip.OpenReadStream());
         if (!theme.Ok)
             return await SettingsRoutes.ShowUnsavedAsync(form, api, Explain(theme.Problem, zip.FileName, text));
-        await audit.RecordAsync(actor, "theme.uploaded", theme.Value.Manifest.Name, SettingsGroup.Design.Url);
+        await audit.RecordAsync(actor, "theme.uploaded", theme.Value.Manifest.GetTitle(), SettingsGroup.Design.Url);
         return await SettingsRoutes.ShowUnsavedAsync(form, api, uploadedTheme: theme.Value.Id);
     }
 
@@ -70,9 +70,11 @@ internal static class ThemeForms
         AuditLog audit
     )
     {
-        if (await api.Settings.DeleteThemeAsync(form.GetText("id")) is { } problem)
+        var id = form.GetText("id");
+        var theme = (await api.Settings.ListThemesAsync()).Value?.Find(known => known.Id == id);
+        if (await api.Settings.DeleteThemeAsync(id) is { } problem)
             return await ShowAsync(api, problem);
-        await audit.RecordAsync(actor, "theme.deleted", form.GetText("id"), SettingsGroup.Design.Url);
+        await audit.RecordAsync(actor, "theme.deleted", theme?.Manifest.GetTitle() ?? id, SettingsGroup.Design.Url);
         return Results.Redirect(SettingsGroup.Design.Url + "?done=deleted");
     }
 

@@ -57,6 +57,7 @@ internal static class AddressApi
             .Audit("address.copy");
         api.MapPost("/site/address/forget", ForgetAsync)
             .Accepts<ForgetRequest>("application/json")
+            .Audit("address.forgotten")
             .WithSummary("Forget a former address, so that links to it stay as written")
             .WithDescription(
                 "The site no longer answers there. Links to its own articles, uploads and channels still follow it, "
@@ -84,8 +85,7 @@ internal static class AddressApi
         if (body.Value?.Url is not { Length: > 0 } url)
             return (body.Problem ?? new("url: give a former address, such as https://old.example.")).ToHttpResult();
         var result = await keeper.ForgetAsync(url, request.HttpContext.RequestAborted);
-        if (result.Ok)
-            await ApiAudit.RecordAsync(request, "address.forgotten", url);
+        ApiAudit.NameSubject(request, url);
         return Respond(result);
     }
 

@@ -26,7 +26,7 @@ internal static class DesignApi
             );
         api.MapPost("/themes", UploadAsync)
             .RequireSpareDisk()
-            .Audit("theme.uploaded")
+            .Audit("theme.uploaded", (ThemeVersion theme) => theme.Manifest.GetTitle())
             .Accepts<byte[]>("application/zip", "*/*")
             .WithSummary("Check and store a theme; readers get it once it is activated")
             .WithDescription(
@@ -158,8 +158,9 @@ internal static class DesignApi
         CancellationToken cancellation
     )
     {
-        if (await store.FindThemeAsync(id, cancellation) is null)
+        if (await store.FindThemeAsync(id, cancellation) is not { } theme)
             return Missing.ToHttpResult();
+        ApiAudit.NameSubject(request, theme.Manifest.GetTitle());
         if (EntityVersion.Parse(request.Headers.IfMatch) is not { } version)
             return EntityVersion.Unreadable.ToHttpResult();
         var saved = await settings.ChangeAsync(
@@ -173,6 +174,7 @@ internal static class DesignApi
 
     private static async Task<IResult> DeleteAsync(
         string id,
+        HttpRequest request,
         DesignStore store,
         SettingsEditor settings,
         CancellationToken cancellation
@@ -189,6 +191,7 @@ internal static class DesignApi
                 .WithCode("theme.active")
                 .ToHttpResult();
         await store.DeleteThemeAsync(theme);
+        ApiAudit.NameSubject(request, theme.Manifest.GetTitle());
         return TypedResults.NoContent();
     }
 

@@ -95,6 +95,8 @@ internal sealed class FrontRequests(
             sent.Value.At?.ToUniversalTime().TruncateToMilliseconds(),
             RequestActor.GetName(context.Request)
         );
+        if (at > time.Now())
+            ApiAudit.NameAction(context.Request, "front.scheduled");
         return await StoreAsync(await ReadSeenAsync(id, context), front => front.Launch(at, by, time.Now()), context);
     }
 

@@ -60,6 +60,7 @@ internal static class FrontsApi
                 fronts.SetDraftAsync(id, context)
             )
             .Accepts<FrontDraftRequest>("application/json")
+            .Audit("front.changed")
             .DescribeChange("Replace the slots or blocks of the draft; readers see no change")
             .WithDescription(
                 "If you leave out `slots` or `blocks`, those stay as they are. Launch the draft to show it to readers."
@@ -67,6 +68,7 @@ internal static class FrontsApi
         one.MapPost("/draft/undo", (string id, HttpContext context, FrontRequests fronts) =>
                 fronts.UndoDraftAsync(id, context)
             )
+            .Audit("front.changed")
             .DescribeChange("Undo the last change of the draft")
             .WithDescription("You can go back 20 changes; with none left the response is 409. Readers see no change.");
         one.MapPut("/headline", (string id, HttpContext context, FrontRequests fronts) =>
@@ -74,6 +76,7 @@ internal static class FrontsApi
             )
             .Accepts<FrontHeadlineRequest>("application/json")
             .WithMetadata(ApiParameter.IfMatch)
+            .Audit("front.changed")
             .WithSummary("Confirm or reword a slot's own headline after its article's has changed; readers get it now")
             .WithDescription(
                 "It changes the draft and the live and scheduled launches, and launches nothing else. The response is "
@@ -90,6 +93,7 @@ internal static class FrontsApi
                 fronts.LaunchAsync(id, context)
             )
             .Accepts<FrontLaunchRequest>(isOptional: true, "application/json")
+            .Audit("front.launched")
             .DescribeChange("Launch the draft now, or schedule it as it is now")
             .WithDescription(
                 "Later changes of the draft do not reach a scheduled launch. A front can have 20 scheduled launches, "
@@ -98,11 +102,13 @@ internal static class FrontsApi
         one.MapDelete("/launches/{number:int}", (string id, int number, HttpContext context, FrontRequests fronts) =>
                 fronts.CancelAsync(id, number, context)
             )
+            .Audit("front.cancelled")
             .DescribeChange("Cancel a scheduled launch")
             .WithDescription("The draft stays as it is. A launch whose time has passed gets 409; undo it instead.");
         one.MapPost("/launches/{number:int}/undo", (string id, int number, HttpContext context, FrontRequests fronts) =>
                 fronts.UndoAsync(id, number, context)
             )
+            .Audit("front.undone")
             .DescribeChange("Undo the live launch, so that readers get the one before it")
             .WithDescription(
                 "The draft stays as it is. Without an earlier launch, readers get the automatic page. Any launch but "

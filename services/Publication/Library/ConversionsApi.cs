@@ -76,6 +76,7 @@ internal static class ConversionsApi
         one.MapPost("/reconversion", ReconvertAsync)
             .RequireSpareDisk()
             .Accepts<ReconversionOrder>(isOptional: true, "application/json")
+            .Audit("media.reconverted")
             .WithSummary("Convert a recording again from its original, with other sound tracks if you name them")
             .WithDescription(
                 "Without a body, the last choice of tracks stays. The result gets a new `playback.path`, and the URLs "

@@ -69,6 +69,7 @@ internal static class LibraryApi
         api.MapPatch(FilePath, PatchAsync)
             .Declare(SectionReach.Handler, EndpointEffect.Private)
             .Accepts<MediaPatch>("application/merge-patch+json", "application/json")
+            .Audit("media.changed")
             .WithSummary("Change the words, the focal point or the end of the right of a file (RFC 7396)")
             .WithDescription(
                 "Null clears a field, and an empty `alt` marks a picture as decorative. `focus` and `rightsEnd` change "

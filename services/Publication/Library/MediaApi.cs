@@ -35,6 +35,7 @@ internal static class MediaApi
             .Declare(SectionReach.None, EndpointEffect.Private)
             // Other pictures must reach the handler too, which names their format and says what to do.
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
+            .Audit("media.uploaded", (UploadedPicture picture) => picture.Id)
             .WithSummary("Upload a picture")
             .WithDescription(
                 $"Send a file of at most {Limit / (1024 * 1024)} MB as the body; its type is detected. The response's "

@@ -25,6 +25,7 @@ internal static class RecordingsApi
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "video/mp4", "video/webm", "audio/mpeg", "*/*")
+            .Audit("media.uploaded", (Recording file) => file.Id)
             .WithSummary("Upload a video or an audio file")
             .WithDescription(
                 $"Send a file of at most {Recording.MaxBytes >> 30} GB as the body; its type is detected. Put the "
@@ -49,6 +50,7 @@ internal static class RecordingsApi
             .Declare(SectionReach.None, EndpointEffect.Private)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<byte[]>(isOptional: true, "application/pdf", "*/*")
+            .Audit("media.uploaded", (Recording file) => file.Id)
             .WithSummary("Upload a PDF or an office document")
             .WithDescription(
                 "Send a PDF, Word, Excel, PowerPoint, OpenDocument, CSV or TXT file of at most "
@@ -72,6 +74,7 @@ internal static class RecordingsApi
         api.MapConversions();
         api.MapSubtitles();
         api.MapDelete("/recordings/{id}", DeleteAsync)
+            .Audit("media.deleted")
             .WithSummary("Delete a video, an audio file or a document, also if articles use it")
             .WithDescription(
                 "This cannot be undone. `DELETE /api/media/{id}` deletes a file only if nothing uses it. A key with a "

@@ -19,6 +19,7 @@ internal static class MirrorsApi
         api.MapPut("/mirrors/{host}", PutAsync)
             .AllowDiskReserve()
             .Accepts<MirrorSettings>("application/json")
+            .AuditNotedActs()
             .WithSummary("Enable or disable a mirror immediately")
             .WithDescription(
                 "Enabling it also checks whether it is reachable. Status 202 means that the change is stored while the "
@@ -59,6 +60,7 @@ internal static class MirrorsApi
             state => state with { On = on },
             request.HttpContext.RequestAborted
         );
+        ApiAudit.Note(request, on ? "mirror.on" : "mirror.off", host);
         if (on)
             checks.CheckNow();
         var report = (await mirrors.ListAsync(request.HttpContext.RequestAborted)).Single(mirror =>

@@ -29,6 +29,7 @@ internal static class StaticPagesApi
             );
         pages
             .MapPost("", (HttpRequest request, StaticPageEditor editor) => SaveAsync(null, request, editor))
+            .Audit("page.saved", (StaticPageReport page) => page.Id)
             .WithSummary("Add a static page")
             .WithDescription(
                 "It is public at once, unless you set `isDraft`; a page cannot be scheduled or restricted. Without a "
@@ -42,6 +43,7 @@ internal static class StaticPagesApi
         pages
             .MapPut("/order", OrderAsync)
             .Declare(SectionReach.Site)
+            .Audit("page.ordered")
             .WithSummary("Order the static pages in the footer")
             .WithDescription(
                 "The pages in `ids` come first, and the others follow in their present order. An unknown id gets 409. "
@@ -70,6 +72,7 @@ internal static class StaticPagesApi
             .Produces<StaticPageReport>();
         one.MapPatch("", (string id, HttpRequest request, StaticPageEditor editor) => SaveAsync(id, request, editor))
             .AllowDiskReserve()
+            .Audit("page.saved", (StaticPageReport page) => page.Id)
             .WithSummary("Change, rename, hide, publish or unpublish a static page")
             .WithDescription(
                 "Fields that you leave out stay. A new `path` gives the page a new id, and the old URL of a published "
@@ -82,6 +85,7 @@ internal static class StaticPagesApi
             .Produces<StaticPageReport>()
             .ProducesProblem(400);
         one.MapPost("/merge", MergeAsync)
+            .Audit("page.merged")
             .WithSummary("Delete a static page and redirect its URL to another")
             .WithDescription(
                 "The target in `into` must be another published page, or the response is 409. It keeps its own text, "
@@ -93,6 +97,7 @@ internal static class StaticPagesApi
             .Produces<StaticPageReport>()
             .ProducesProblem(400);
         one.MapDelete("", DeleteAsync)
+            .Audit("page.deleted")
             .WithSummary("Delete a static page")
             .WithDescription(
                 "This cannot be undone, and leaves no redirect. To keep the URL working, merge the page into another."

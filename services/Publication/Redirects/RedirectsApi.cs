@@ -37,6 +37,7 @@ internal static class RedirectsApi
             .ProducesProblem(400);
         redirects
             .MapPost("", (HttpRequest request, RedirectTable table) => SaveAsync(null, request, table))
+            .Audit<ListedRedirect>("redirect.saved", Describe)
             .WithSummary("Add a redirect")
             .WithDescription(
                 "A rule applies only where the site has no page, or only a withdrawn article; otherwise it has "
@@ -60,6 +61,7 @@ internal static class RedirectsApi
             .Produces<string>(200, Csv);
         redirects
             .MapPost("/csv", ImportAsync)
+            .Audit("redirect.imported")
             .WithSummary("Add or replace redirects from CSV, or from Ghost's redirects.yaml or redirects.json")
             .WithDescription(
                 $"The format is detected from the content. A file can have 50,000 rows and {MaxFileBytes / 1_000_000} "
@@ -88,6 +90,7 @@ internal static class RedirectsApi
             .ProducesProblem(404);
         redirects
             .MapPut("/{id}", (string id, HttpRequest request, RedirectTable table) => SaveAsync(id, request, table))
+            .Audit<ListedRedirect>("redirect.saved", Describe)
             .WithSummary("Replace a redirect")
             .WithDescription(
                 "Without `from` the old URL stays, and another `from` gives the rule a new id. An old URL that has "
@@ -102,6 +105,7 @@ internal static class RedirectsApi
             .ProducesProblem(409);
         redirects
             .MapDelete("/{id}", DeleteAsync)
+            .Audit("redirect.deleted")
             .WithSummary("Delete a redirect")
             .WithDescription("Browsers that have followed a permanent redirect may go on remembering it.")
             .WithMetadata(ApiParameter.IfMatch)
@@ -133,6 +137,8 @@ internal static class RedirectsApi
 
     private static async Task<IResult> DeleteAsync(string id, HttpContext context, RedirectTable table)
     {
+        if ((await table.FindAsync(id, context.RequestAborted)).Value is { } rule)
+            ApiAudit.NameSubject(context.Request, Describe(rule));
         var problem = EntityVersion.Parse(context.Request.Headers.IfMatch) is { } version
             ? await table.DeleteAsync(id, version > 0 ? version : null, context.RequestAborted)
             : EntityVersion.Unreadable;
@@ -163,6 +169,8 @@ internal static class RedirectsApi
             )
             : rules.Problem.ToHttpResult();
     }
+
+    private static string Describe(ListedRedirect rule) => $"{rule.From} → {rule.To}";
 
     private static IResult Respond(Result<ListedRedirect> result, bool isNew = false)
     {

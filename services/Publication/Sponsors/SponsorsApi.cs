@@ -20,6 +20,7 @@ internal static class SponsorsApi
                     + $"{ReadStore.KeptDays} days."
             );
         all.MapPost("", (HttpRequest request, SponsorEditor editor) => SaveAsync(null, request, editor))
+            .Audit("sponsor.saved", (SponsorReport saved) => saved.Sponsor.Name)
             .WithSummary("Add a sponsor")
             .WithDescription(
                 "Upload its picture to `POST /api/media` first. A section that the site does not have is accepted, and "
@@ -42,6 +43,7 @@ internal static class SponsorsApi
             .SendsETag()
             .Produces<SponsorReport>();
         one.MapPut("", (string id, HttpRequest request, SponsorEditor editor) => SaveAsync(id, request, editor))
+            .Audit("sponsor.saved", (SponsorReport saved) => saved.Sponsor.Name)
             .WithSummary("Replace a sponsor")
             .WithDescription("Fields that you leave out are reset. The id stays, and so do the views and clicks.")
             .WithMetadata(ApiParameter.IfMatch)
@@ -50,6 +52,7 @@ internal static class SponsorsApi
             .Produces<SponsorReport>()
             .ProducesProblem(400);
         one.MapDelete("", DeleteAsync)
+            .Audit("sponsor.deleted")
             .WithSummary("Delete a sponsor")
             .WithDescription("Its views and clicks can no longer be read. To keep them, set `lastDay` instead.")
             .WithMetadata(ApiParameter.IfMatch)
@@ -81,6 +84,8 @@ internal static class SponsorsApi
 
     private static async Task<IResult> DeleteAsync(string id, HttpRequest request, SponsorEditor editor)
     {
+        var found = await editor.FindAsync(id, request.HttpContext.RequestAborted);
+        ApiAudit.NameSubject(request, found.Value?.Sponsor.Name);
         var problem = EntityVersion.Parse(request.Headers.IfMatch) is { } version
             ? await editor.DeleteAsync(id, version > 0 ? version : null, request.HttpContext.RequestAborted)
             : EntityVersion.Unreadable;

@@ -36,6 +36,7 @@ internal static class TermsApi
                 PutPhotoAsync(kind, id, request, editor)
             )
             .Accepts<byte[]>("image/jpeg", "image/png", "image/webp", "image/avif", "image/gif", "image/*")
+            .Audit("term.saved", (TermReport term) => term.Name)
             .DescribeChange($"Give {one} a photograph, which is cropped to {shape}")
             .WithDescription(
                 $"Send the picture as the body, with at most {TermPhoto.MaxBytes / (1024 * 1024)} MB. It replaces the "
@@ -48,6 +49,7 @@ internal static class TermsApi
                     editor.SetPhotoAsync(kind, key, [], version, limit)
                 )
             )
+            .Audit("term.saved", (TermReport term) => term.Name)
             .DescribeChange($"Remove the photograph of {one}")
             .WithDescription("All other fields stay. The request also succeeds if there is no photograph.");
     }
@@ -106,6 +108,7 @@ internal static class TermsApi
             })
             .RequireScope(KeyScope.Write)
             .Accepts<TermChange>("application/json")
+            .Audit("term.created", (TermReport term) => term.Name)
             .WithSummary($"Create {one}")
             .WithDescription(
                 "You need this only to describe one before it has articles. A name that exists already gets 409."
@@ -123,6 +126,7 @@ internal static class TermsApi
                 )
             )
             .Accepts<TermChange>("application/json")
+            .Audit("term.saved", (TermReport term) => term.Name)
             .DescribeChange($"Rename, describe, order or hide {one}")
             .WithDescription(
                 "Fields that you leave out stay, and an empty string clears one. After a rename, the id follows the "
@@ -137,6 +141,7 @@ internal static class TermsApi
                 )
             )
             .Accepts<TermMerge>("application/json")
+            .Audit("term.merged")
             .DescribeChange($"Merge {one} into another, which the response shows")
             .WithDescription(
                 "Its URL redirects, and its articles move in the background. `moves` in the list shows the progress."
@@ -150,6 +155,7 @@ internal static class TermsApi
             )
             .RequireScope(KeyScope.Write)
             .WithMetadata(ApiParameter.IfMatch)
+            .Audit("term.deleted")
             .WithSummary($"Delete {one} without articles")
             .WithDescription(
                 "The response is 409 if it has published articles or subsections, or stands in `publication.json`. "

@@ -7,14 +7,19 @@ namespace Broadsheet.Api;
 /// <summary>Lets a module outside Ingestion's program map endpoints with <see cref="ApiGroups"/>.</summary>
 public static class ApiRegistration
 {
-    /// <summary>
-    /// Adds the check of keys, which a process with Admin has already. The service's database gets the records of
-    /// idempotency keys.
-    /// </summary>
+    /// <summary>Adds what a service keeps of requests: idempotency keys, open acts and the results of forms.</summary>
+    public static void AddRequestRecords(this IServiceCollection services, string service)
+    {
+        services.AddIdempotency(service);
+        ActJournal.Add(services, service);
+        FormResultStore.Add(services, service);
+    }
+
+    /// <summary>Adds the check of keys, which a process with Admin has already, and the records of requests.</summary>
     public static void AddApi(this IHostApplicationBuilder builder, string service)
     {
         if (service != ServiceOptions.IngestionName)
-            builder.Services.AddIdempotency(service);
+            builder.Services.AddRequestRecords(service);
         if (!builder.Properties.TryAdd(typeof(ApiRegistration), true))
             return;
 

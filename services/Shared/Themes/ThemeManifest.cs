@@ -92,6 +92,9 @@ public sealed record ThemeManifest
         }
     }
 
+    /// <summary>The name with the version, such as <c>Harbour 1.0</c>.</summary>
+    public string GetTitle() => $"{Name} {Version}";
+
     /// <summary>The text for a language. Missing keys come from English, or else from any language.</summary>
     public Dictionary<string, string> GetText(string language)
     {

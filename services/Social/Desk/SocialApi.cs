@@ -26,7 +26,7 @@ internal static class SocialApi
             .WithSummary("List the social accounts")
             .WithDescription("Tokens are never shown. `attention` lists the articles whose posts need a person.");
         api.MapPost("/social/accounts", (HttpRequest request, AccountDesk desk) => SaveAsync(null, request, desk))
-            .Audit("social.saved")
+            .Audit("social.saved", (SocialAccountReport account) => account.Name)
             .Accepts<SocialAccountOrder>(Json)
             .WithMetadata(TestWriting)
             .WithSummary("Connect a social account, after checking its token")
@@ -42,7 +42,7 @@ internal static class SocialApi
                 SaveAsync(id, request, desk)
             )
             .AllowDiskReserve()
-            .Audit("social.saved")
+            .Audit("social.saved", (SocialAccountReport account) => account.Name)
             .Accepts<SocialAccountOrder>(Json)
             .WithMetadata(TestWriting)
             .WithSummary("Replace the settings of a social account, and optionally its token")
@@ -92,6 +92,7 @@ internal static class SocialApi
             .MapPatch("", ChooseAsync)
             .AllowDiskReserve()
             .Accepts<SocialChoice[]>(Json)
+            .AuditNotedActs()
             .WithSummary("Choose the accounts and texts of an article's posts, also before sending the article")
             .WithDescription(
                 "Accounts that you leave out follow their mode. Choosing an account for an article that is already out "
@@ -110,6 +111,7 @@ internal static class SocialApi
             .RunsAtMostOnce()
             .AllowDiskReserve()
             .Accepts<SocialOrder>(Json)
+            .AuditNotedActs()
             .WithSummary("Send, replace or delete a social post, or settle an unknown outcome")
             .WithDescription(
                 "The action must be among the post's `actions`, or the response is 409. It runs in the background, and "
@@ -156,15 +158,20 @@ internal static class SocialApi
 
     private static Task<IResult> ChooseAsync(string id, bool? dryRun, HttpRequest request, PostDesk desk) =>
         HandleAsync<SocialChoice[]>(id, request, desk, async (target, choices) =>
-            (await desk.ChooseAsync(target, choices, dryRun == true))?.ToHttpResult() ?? Results.NoContent()
-        );
+        {
+            if (await desk.ChooseAsync(target, choices, dryRun == true) is { } problem)
+                return problem.ToHttpResult();
+            if (dryRun != true)
+                ApiAudit.Note(request, "social.chosen", target.Id);
+            return Results.NoContent();
+        });
 
     private static Task<IResult> OrderAsync(string id, string account, HttpRequest request, PostDesk desk) =>
         HandleAsync<SocialOrder>(id, request, desk, async (target, order) =>
         {
             if (await desk.OrderAsync(target, account, order) is { } problem)
                 return problem.ToHttpResult();
-            await ApiAudit.RecordAsync(request, "social." + order.Action, target.Id);
+            ApiAudit.Note(request, "social." + order.Action, target.Id);
             var network = target.Accounts.Single(one => one.Id == account).Network;
             request
                 .HttpContext.RequestServices.GetRequiredKeyedService<OutsideMonitor>(NetworkJob.GetName(network))

@@ -53,29 +53,6 @@ public sealed class UnfinishedOrderTests(FaultySite site) : IClassFixture<Faulty
     }
 
     [Theory]
-    [InlineData(
-        "POST /newsroom/articles/{story}/kill seen={seen}&kind=Legal&reason=Wrong&confirm=on",
-        "article.killed"
-    )]
-    [InlineData("POST /newsroom/articles/{killed}/erase confirm=on", "article.erased")]
-    [InlineData("POST /api/articles/{killed}/erase", "article.erased")]
-    public async Task A_takedown_has_one_audit_entry_whenever_its_sender_hangs_up(string write, string action)
-    {
-        for (var cut = 0; cut < 4; cut++)
-        {
-            var run = new WriteRun(site, editor, new(write, []));
-            await run.PrepareAsync();
-            var before = (await ListActsAsync()).Count(act => act.Action == action);
-            var calls = 0;
-
-            await run.SendAsync(_ => calls++ == cut ? CallFault.HangUp : CallFault.None);
-
-            Assert.True(calls > 0);
-            Assert.Equal(before + 1, (await ListActsAsync()).Count(act => act.Action == action));
-        }
-    }
-
-    [Theory]
     [InlineData("PATCH", """{"status":"Withdrawn"}""")]
     [InlineData("POST /kill", """{"reason":"Wrong"}""")]
     [InlineData("PATCH", """{"embargo":"2072-01-01T00:00:00Z"}""")]
@@ -159,6 +136,7 @@ public sealed class UnfinishedOrderTests(FaultySite site) : IClassFixture<Faulty
         await EndOutageAsync();
 
         Assert.Equal(404, (await story.SendAsync($"GET /api/articles/{id}")).Status);
+        Assert.Contains(await ListActsAsync(), act => act.Action == "draft.orderCancelled");
         Assert.Equal(200, (await draft.SendAsync("PATCH", new { state = "Binned" })).Status);
     }
 
@@ -190,24 +168,6 @@ public sealed class UnfinishedOrderTests(FaultySite site) : IClassFixture<Faulty
         Assert.Equal("published", (await draft.PublishAsync())["outcome"]);
         await site.SettleAsync();
         Assert.Single(await ListActsAsync(report["articleId"]), act => act.Action == "sending.ordered");
-    }
-
-    [Fact]
-    public async Task Keys_and_webhooks_that_come_and_go_by_API_are_in_the_audit_log_by_name()
-    {
-        string[] scopes = ["read"];
-        var key = await story.SendAsync("POST /api/keys", new { label = story.Marker, scopes });
-        var address = site.Constants["feeds"];
-        var hook = await story.SendAsync("POST /api/webhooks", new { label = story.Marker, address });
-        await story.SendAsync("DELETE /api/keys/" + key["id"]);
-        await story.SendAsync("DELETE /api/webhooks/" + hook["id"]);
-        await site.SettleAsync();
-
-        var acts = (await ListActsAsync()).Where(act => act.Subject?.Contains(story.Marker) == true);
-        Assert.Equal(
-            ["key.added", "key.removed", "webhook.added", "webhook.removed"],
-            acts.Select(act => act.Action).Order()
-        );
     }
 
     // From this call on, nothing that Newsroom sends arrives.

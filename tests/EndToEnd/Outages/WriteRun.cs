@@ -54,7 +54,10 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
     }
 
     /// <summary>The first of the script's effects that is not there; null if all are.</summary>
-    public async Task<string?> FindMissingEffectAsync()
+    public async Task<string?> FindMissingEffectAsync() => await ListMissingEffectsAsync().FirstOrDefaultAsync();
+
+    /// <summary>The script's effects that are not there.</summary>
+    public async IAsyncEnumerable<string> ListMissingEffectsAsync()
     {
         foreach (var line in script.Lines)
         {
@@ -69,9 +72,8 @@ internal sealed partial class WriteRun(FaultySite site, NewsroomClient owner, Wr
                 _ => count == 0,
             };
             if (!holds)
-                return $"{line} (found {count} in {page[..Math.Min(page.Length, 300)]})";
+                yield return $"{line} (found {count} in {page[..Math.Min(page.Length, 300)]})";
         }
-        return null;
     }
 
     /// <summary>Whether readers can find the word that must stay off the site.</summary>

@@ -20,6 +20,8 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
     private NewsroomClient editor = null!;
     private EditedDraft draft = null!;
     private Random random = null!;
+    private string? translationId;
+    private bool wasOut;
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
 
@@ -42,6 +44,7 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             MoveAsync,
             MoveAsync,
             ToggleAsync,
+            TranslateAsync,
             () => site.AdvanceAsync(TimeSpan.FromMinutes(random.Next(1, 4))),
         ];
 
@@ -51,6 +54,7 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             trail.Add($"act {choice}");
             await acts[choice]();
             await site.SettleAsync();
+            await RequireTranslationBehindAsync();
             var held = (await story.ReadAsync())["article"] + (await story.SendAsync("GET /plans")).Text;
             Assert.All(notes, note => Require(held.Contains(note, StringComparison.Ordinal), $"{note} is lost"));
         }
@@ -130,12 +134,39 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             Require(!isDone && page.Contains("would never get it", StringComparison.Ordinal), "nothing was announced");
     }
 
-    private async Task<bool> ActAsync(string action, params (string, string)[] fields)
+    // The editor never confirms that the translation may come first.
+    private async Task TranslateAsync()
     {
-        var read = await story.ReadAsync();
+        if (translationId is null)
+        {
+            if ((await story.ReadAsync())["state"] is not ("published" or "embargoed"))
+                return;
+            var french = await EditedDraft.CreateAsync(editor, new { articleId = story.Id, translateTo = "fr" });
+            var report = await french.PublishAsync();
+            trail.Add($"translate: {report.Text}");
+            translationId = report.Status == 200 ? report["articleId"] : null;
+            return;
+        }
+        var action = random.GetItems(["reschedule", "publish-now", "unschedule", "republish"], 1)[0];
+        await ActOnAsync(translationId, action, ("time", PickTime()));
+    }
+
+    private async Task RequireTranslationBehindAsync()
+    {
+        wasOut |= await site.GetArticlePageAsync(story.Id) is not null;
+        if (translationId is not null && !wasOut)
+            Require(await site.GetArticlePageAsync(translationId) is null, "the translation is out first");
+    }
+
+    private Task<bool> ActAsync(string action, params (string, string)[] fields) =>
+        ActOnAsync(story.Id, action, fields);
+
+    private async Task<bool> ActOnAsync(string id, string action, params (string, string)[] fields)
+    {
+        var read = await story.SendAsync("GET /api/articles/" + id);
         var seen = ("seen", $"{read["version"]}-{read["state"]}");
-        using var response = await editor.PostFormAsync($"/newsroom/articles/{story.Id}/{action}", [seen, .. fields]);
-        trail.Add($"{action} {string.Join(' ', fields)}: {response.StatusCode}");
+        using var response = await editor.PostFormAsync($"/newsroom/articles/{id}/{action}", [seen, .. fields]);
+        trail.Add($"{action} {id} {string.Join(' ', fields)}: {response.StatusCode}");
         return response.StatusCode < HttpStatusCode.BadRequest;
     }
 

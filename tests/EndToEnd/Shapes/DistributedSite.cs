@@ -290,6 +290,10 @@ public class DistributedSite : TestSite, IScalableSite
     public ServerProcess AddInstance(string program, string setting, string value) =>
         AddInstance(program, out _, (setting, value));
 
+    /// <summary>The same with several settings.</summary>
+    public ServerProcess AddInstance(string program, params (string Setting, string Value)[] different) =>
+        AddInstance(program, out _, different);
+
     private ServerProcess AddInstance(
         string program,
         out int instancePort,

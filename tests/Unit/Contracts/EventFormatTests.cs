@@ -386,6 +386,7 @@ public sealed class EventFormatTests
                 Action = "article.killed",
                 SubjectId = "abcdefghijklmnop",
                 KeyId = "0123456789ab",
+                ActorId = "key:0123456789ab",
                 By = "Legal desk",
                 PerformedAt = Noon,
             },

@@ -40,6 +40,7 @@ internal static class ArticleEditsApi
         api.MapPost("/articles/{id}/notes", AddNoteAsync)
             .AllowDiskReserve()
             .Accepts<NoteRequest>("application/json")
+            .Audit("article.noteAdded")
             .WithSummary("Add a note for readers: a correction, clarification, update or retraction")
             .WithDescription(
                 "The note stays through later versions, and appears on the article's page and on `/corrections`. To "
@@ -70,6 +71,7 @@ internal static class ArticleEditsApi
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPut("/articles/{id}/plans/{plan}", MovePlanAsync)
+            .Audit("article.planMoved")
             .WithSummary("Reschedule a change")
             .WithDescription("Its fields stay as they are. A change that was stopped becomes active again.")
             .WithMetadata(
@@ -83,6 +85,7 @@ internal static class ArticleEditsApi
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapPost("/articles/{id}/proposals/{item}/take", TakeProposalAsync)
+            .Audit("proposal.published")
             .WithSummary("Accept a proposal and apply it to the article, now or as a scheduled change")
             .WithDescription(
                 "It applies the fields that the source changed, which the proposal lists under `changes`, and keeps "

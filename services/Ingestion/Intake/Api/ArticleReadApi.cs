@@ -126,6 +126,7 @@ internal static class ArticleReadApi
             .Paged(new HostPaging())
             .Produces<ListedPlan[]>();
         api.Forward(HttpMethods.Delete, "/articles/{id}/plans/{plan}", "/articles/{0}/plans/{1}")
+            .Audit("article.planCancelled")
             .WithSummary("Cancel a scheduled change")
             .WithDescription("The article stays as it is. If the change came from a proposal, that does not come back.")
             .WithMetadata(ApiParameter.IfMatch)
@@ -155,6 +156,7 @@ internal static class ArticleReadApi
                 "/articles/{0}/proposals/{1}",
                 HttpMethod.Delete
             )
+            .Audit("proposal.rejected")
             .WithSummary("Discard a proposal and leave the article unchanged")
             .WithDescription(
                 "Each proposed text has its own id, and an outdated one gets 412. A later text from the source becomes "

@@ -21,6 +21,7 @@ internal static class ReviewApi
     {
         api.MapPost("/articles/{id}/release", ReleaseAsync)
             .TakesDecision()
+            .Audit("inbox.published")
             .WithSummary("Release an item from review, now or at a time")
             .WithDescription(
                 "Without a `time` it is published now, or when its own embargo ends. With the `tag` that you read, the "
@@ -34,6 +35,7 @@ internal static class ReviewApi
             );
         api.MapPost("/articles/{id}/reject", RejectAsync)
             .TakesDecision()
+            .Audit("inbox.rejected")
             .WithSummary("Reject an item in review; a live version stays")
             .WithDescription(
                 "The item does not return when it is sent again unchanged, and is deleted after 30 days by default. "
@@ -152,6 +154,8 @@ internal static class ReviewApi
     )
     {
         var decision = await ReadAsync(request);
+        if (decision.Value?.Time is not null)
+            ApiAudit.NameAction(request, "inbox.scheduled");
         var report = decision.Ok
             ? await desk.ReleaseAsync(
                 id,

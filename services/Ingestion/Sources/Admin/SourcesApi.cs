@@ -67,6 +67,7 @@ internal static class SourcesApi
     {
         api.MapPost("/sources", PostAsync)
             .Accepts<SourceSettings>("application/json")
+            .Audit("source.added", (SourceReport source) => source.Name)
             .WithSummary("Add a feed; without a name, discover the feed of a site")
             .WithDescription(
                 "The source is polled at once. Without a `name`, the first feed that is found gives its URL and title. "
@@ -87,6 +88,7 @@ internal static class SourcesApi
         api.MapPut("/sources/{id}", PutAsync)
             .AllowDiskReserve()
             .Accepts<SourceSettings>("application/json")
+            .Audit("source.changed", (SourceReport source) => source.Name)
             .WithSummary("Change a source")
             .WithDescription(
                 "It replaces the settings, but `policy`, `profile` and `credentials` stay if you leave them out. The "
@@ -96,6 +98,7 @@ internal static class SourcesApi
             .ProducesProblem(400)
             .ProducesProblem(404);
         api.MapDelete("/sources/{id}", DeleteAsync)
+            .Audit("source.removed")
             .WithSummary("Remove a source; its articles stay")
             .WithDescription(
                 "Polling stops, and a WebSub subscription ends with the hub's next delivery. To keep the settings, "
@@ -119,12 +122,14 @@ internal static class SourcesApi
                 Answer(await sources.PauseAsync(id, cancellation))
             )
             .AllowDiskReserve()
+            .Audit("source.paused", (SourceReport source) => source.Name)
             .WithSummary("Pause polling of a source")
             .WithDescription("It lasts until you resume the source. Its settings and articles stay.")
             .ProducesProblem(404);
         api.MapPost("/sources/{id}/resume", async (string id, SourceService sources, CancellationToken cancellation) =>
                 Answer(await sources.ResumeAsync(id, cancellation))
             )
+            .Audit("source.resumed", (SourceReport source) => source.Name)
             .WithSummary("Resume polling of a paused source")
             .WithDescription(
                 "The source is polled at once, and its count of failures is reset. This also resumes one that the site "
@@ -141,6 +146,7 @@ internal static class SourcesApi
             .Produces<string>(200, "text/x-opml");
         api.MapPost("/sources.opml", ImportAsync)
             .Accepts<string>("text/x-opml", "application/xml", "text/xml")
+            .Audit("source.imported")
             .WithSummary("Import sources from an OPML file")
             .WithDescription(
                 "Feeds that are sources already stay as they are. The response counts the added and the known ones, "
@@ -200,12 +206,16 @@ internal static class SourcesApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
+        HttpRequest request,
         SourceService sources,
         CancellationToken cancellation
-    ) =>
-        await sources.RemoveAsync(id, cancellation)
+    )
+    {
+        ApiAudit.NameSubject(request, (await sources.FindAsync(id, cancellation)).Value?.Name);
+        return await sources.RemoveAsync(id, cancellation)
             ? TypedResults.NoContent()
             : SourceService.SourceNotFound(id).ToHttpResult();
+    }
 
     private static async Task<ContentHttpResult> ExportAsync(
         SourceService sources,

@@ -165,6 +165,7 @@ internal static class DraftsApi
             .WithDescription("The link stops working at once. The request also succeeds for a draft without one.")
             .ProducesDraft();
         one.MapPost("/publish", PublishAsync)
+            .Unwatched("The stored order has its own entry.")
             .Require(Permissions.Publish)
             .AcceptsJson<PublishOrder>(isOptional: true)
             .WithSummary("Publish or schedule a draft")

@@ -25,10 +25,11 @@ internal static class EditorApi
     {
         api.MapGet("/drafts/{id}/document", ReadDocumentAsync);
         api.MapPost("/drafts/{id}/sync", (string id, HttpRequest request, DraftSync sync) =>
-            JsonBody.HandleAsync<DraftSync.SyncRequest>(request, sent =>
-                sync.ExchangeAsync(id, sent, request.HttpContext.RequestAborted)
+                JsonBody.HandleAsync<DraftSync.SyncRequest>(request, sent =>
+                    sync.ExchangeAsync(id, sent, request.HttpContext.RequestAborted)
+                )
             )
-        );
+            .Unwatched("The draft's history names who typed.");
         api.MapGet("/drafts/{id}/assignees", ListAssigneesAsync);
         api.MapGet(
             "/drafts/{id}/schedule",
@@ -54,15 +55,17 @@ internal static class EditorApi
         api.MapGet("/names", ListNamesAsync);
         api.MapPost("/media", UploadAsync).RequireSpareDisk();
         api.MapPost("/clean", (HttpRequest request, IOptions<SiteOptions> site) =>
-            JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste, site.Value)))
-        );
+                JsonBody.HandleAsync<Paste>(request, paste => Task.FromResult(Clean(paste, site.Value)))
+            )
+            .Unwatched("It stores nothing.");
         api.MapPost("/chart", (HttpRequest request, IOptions<SiteOptions> site, UiText text) =>
-            JsonBody.HandleAsync<ChartOrder>(request, order =>
-                Task.FromResult(
-                    ChartCheck.Run(order.Html ?? "", order.Language ?? site.Value.Language, text).ToResult()
+                JsonBody.HandleAsync<ChartOrder>(request, order =>
+                    Task.FromResult(
+                        ChartCheck.Run(order.Html ?? "", order.Language ?? site.Value.Language, text).ToResult()
+                    )
                 )
             )
-        );
+            .Unwatched("It stores nothing.");
         api.MapGet("/latest", async (IngestionClient ingestion) =>
             (await ingestion.Articles.ListAsync(new(100, ArticleStates.Published))).ToResult()
         );

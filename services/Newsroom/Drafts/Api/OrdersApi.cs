@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Disk;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts.Publishing;
 using Broadsheet.Newsroom.Layout;
 
@@ -44,18 +45,24 @@ internal static class OrdersApi
         DraftStore drafts,
         OrderStore orders,
         OrderRunner runner,
+        Actor actor,
+        AuditLog audit,
         UiText text
     )
     {
-        if ((await drafts.FindAsync(id, default)).Problem is { } problem)
-            return problem.ToResult();
+        var draft = await drafts.FindAsync(id, default);
+        if (!draft.Ok)
+            return draft.Problem.ToResult();
         var isDropped = false;
-        foreach (var order in await orders.ListAsync(id))
+        var unfinished = await orders.ListAsync(id);
+        foreach (var order in unfinished)
         {
             await orders.CancelAsync(order.Id);
             await using var lease = await orders.WaitAndClaimAsync(order.Id);
             isDropped |= lease is not null && (await runner.ResumeAsync(lease)).Refusal is not null;
         }
+        if (unfinished.Count > 0)
+            await audit.RecordAsync(actor, "draft.orderCancelled", draft.Value.Headline, draft.Value.GetUrl());
         var status = Describe(await orders.ListAsync(id), text);
         var notice = status.Notice ?? text[isDropped ? "order.cancelled" : "order.tooLate"];
         return Results.Ok(status with { Notice = notice });

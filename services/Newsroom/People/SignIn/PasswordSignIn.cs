@@ -43,6 +43,7 @@ internal sealed class PasswordSignIn(
             await audit.RecordAsync(context.Features.Get<Person>()!.ToActor(), "signIn.signedOut");
         }
         sessions.DeleteCookie();
+        ResultCookie.Delete(context);
         return Results.Redirect("/newsroom/sign-in");
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Broadsheet.Api.Retries;
 using Broadsheet.Contracts;
 using Broadsheet.Localization;
 using Broadsheet.Site;
@@ -77,28 +78,33 @@ public sealed class OpsRequest(HttpContext context)
             context.Response.Headers[OpsHeaders.Title] = Uri.EscapeDataString(title);
         else
             content = context.RequestServices.GetRequiredService<OpsLayout>()(this, title, content);
-        return Results.Text(content.ToString(), "text/html; charset=utf-8", statusCode: problem?.Status);
+        var result = Results.Text(content.ToString(), "text/html; charset=utf-8", statusCode: problem?.Status);
+        return problem is null ? FormResults.Keep(result) : result;
     }
 
     /// <summary>Records an act and redirects to a page, which then shows the text <c>done.ACT</c>.</summary>
     public IResult Finish(string path, string act, string? subject = null, int count = 0, int other = 0)
     {
         Record(act, subject);
-        return Results.Redirect(
-            string.Create(CultureInfo.InvariantCulture, $"{Page.Root}/{path}?done={act}&count={count}&other={other}")
-        );
+        return Redirect(path, act, count, other);
     }
 
-    /// <summary>Tells Newsroom of an act for its audit log.</summary>
+    /// <summary>Redirects to a page, which then shows the text <c>done.DONE</c>.</summary>
+    public IResult Redirect(string path, string done, int count = 0, int other = 0) =>
+        Results.Redirect(
+            string.Create(CultureInfo.InvariantCulture, $"{Page.Root}/{path}?done={done}&count={count}&other={other}")
+        );
+
+    /// <summary>Tells the audit log of an act. Newsroom records those of its people from the response.</summary>
     public void Record(string act, string? subject = null)
     {
+        var name = subject is null ? null : PlainText.Truncate(subject, MaxSubject);
+        ApiAudit.Note(context.Request, act, name);
         if (!IsFromNewsroom)
             return;
         context.Response.Headers[OpsHeaders.Act] = act;
-        if (subject is not null)
-            context.Response.Headers[OpsHeaders.Subject] = Uri.EscapeDataString(
-                PlainText.Truncate(subject, MaxSubject)
-            );
+        if (name is not null)
+            context.Response.Headers[OpsHeaders.Subject] = Uri.EscapeDataString(name);
     }
 
     private string? DescribeDone()

@@ -16,7 +16,7 @@ public static class Idempotency
     public const string ReplayHeader = "Idempotent-Replayed";
 
     /// <summary>Adds the records of keys to a service's database. Services in one process share the first's.</summary>
-    public static void AddIdempotency(this IServiceCollection services, string service)
+    internal static void AddIdempotency(this IServiceCollection services, string service)
     {
         if (!services.Any(known => known.ServiceType == typeof(IdempotencyStore)))
         {
