@@ -23,14 +23,16 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
     private string? translationId;
     private bool wasOut;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 12)];
 
     [Theory, MemberData(nameof(Seeds))]
     public async Task What_the_screen_announces_happens_and_no_note_is_lost(int seed)
     {
         random = new(seed);
         editor = await site.GetOwnerAsync();
-        await story.PostAsync(new { embargo = seed % 2 == 0 ? PickTime() : null });
+        // Most stories begin scheduled, with an end that a move can pass.
+        var window = new { embargo = site.Now.AddMinutes(6), unpublishAt = site.Now.AddMinutes(8) };
+        await story.PostAsync(seed % 4 == 0 ? null : window);
         await story.ReadAsync();
         draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
         Func<Task>[] acts =
@@ -45,9 +47,12 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             MoveAsync,
             ToggleAsync,
             TranslateAsync,
+            TranslateAsync,
             () => site.AdvanceAsync(TimeSpan.FromMinutes(random.Next(1, 4))),
         ];
 
+        if (seed % 2 == 1)
+            await TranslateAsync();
         for (var step = 0; step < Steps; step++)
         {
             var choice = random.Next(acts.Length);
