@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.People;
 using Broadsheet.Newsroom.Planning;
@@ -189,17 +187,6 @@ public sealed record Draft : ExtensibleRecord, IDocument
 
     /// <summary>Id of the article whose words it began with, as a translation or a duplicate; else null.</summary>
     public string? GetSourceId() => OriginalId ?? CopiedArticleId;
-
-    /// <summary>The version of the text, and a hash of its state, assignee and plan once it has any.</summary>
-    public string GetRevision()
-    {
-        if (this is { State: DraftState.Draft, AssigneeId: null, Brief: null, PlannedDay: null, Deadline: null })
-            return $"{Version}";
-        var rest = JsonSerializer.SerializeToUtf8Bytes(
-            new object?[] { State, AssigneeId, Brief, PlannedDay, Deadline }
-        );
-        return $"{Version}-{Convert.ToHexStringLower(SHA256.HashData(rest), 0, 6)}";
-    }
 
     /// <summary>Path of its page in the editor.</summary>
     public string GetUrl() => $"/newsroom/drafts/{Id}";

@@ -1,5 +1,6 @@
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Drafts.Api;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Stores.Documents;
 
@@ -68,7 +69,7 @@ internal sealed class DraftStore(
     }
 
     private Result<Draft> CheckRevision(Draft draft) =>
-        expected is var (id, revision) && id == draft.Id && revision != draft.GetRevision()
+        expected is var (id, revision) && id == draft.Id && revision != DraftReport.Describe(draft).Revision
             ? DescribeOutdated()
             : draft;
 

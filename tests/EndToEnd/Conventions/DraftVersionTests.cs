@@ -18,7 +18,7 @@ public sealed class DraftVersionTests(OneProcessSite site) : IClassFixture<OnePr
     {
         var draft = await CreateAsync();
         var replaced = await SendAsync(site, $"PUT {draft}/article", new { headline = "Theirs", body = "<p>New</p>" });
-        Assert.Contains("ETag: \"1\"", replaced.Headers);
+        Assert.Contains("ETag: \"1-", replaced.Headers);
         var line = change.Replace(" ", " " + draft);
         var body = System.Text.Encoding.UTF8.GetBytes(json);
         var before = await SendAsync(site, "GET " + draft);
@@ -27,6 +27,27 @@ public sealed class DraftVersionTests(OneProcessSite site) : IClassFixture<OnePr
         Assert.Equal(400, (await SendAsync(site, line, body, "If-Match: newest")).Status);
         Assert.Equal(before.Text, (await SendAsync(site, "GET " + draft)).Text);
         Assert.InRange((await SendAsync(site, line, body, "If-Match: W/\"1\"")).Status, 200, 201);
+    }
+
+    [Theory]
+    [InlineData("PATCH ", """{"state":"Ready"}""")]
+    [InlineData("PATCH ", """{"deadline":"2071-05-12T16:00"}""")]
+    [InlineData("POST /comments", """{"text":"Fine"}""")]
+    [InlineData("POST /share", "{}")]
+    public async Task A_change_beside_the_text_outdates_the_tag_but_not_the_version(string change, string json)
+    {
+        var draft = await CreateAsync();
+        var before = $"If-Match: \"{(await SendAsync(site, "GET " + draft))["revision"]}\"";
+
+        var changed = await SendAsync(site, change.Replace(" ", " " + draft), System.Text.Encoding.UTF8.GetBytes(json));
+
+        var text = new { headline = "Mine" };
+        var plan = new { brief = "Mine" };
+        Assert.Equal(412, (await SendAsync(site, $"PUT {draft}/article", text, before)).Status);
+        Assert.Equal(412, (await SendAsync(site, "PATCH " + draft, plan, before)).Status);
+        var after = $"If-Match: \"{changed["revision"]}\"";
+        Assert.Equal(200, (await SendAsync(site, "PATCH " + draft, plan, after)).Status);
+        Assert.Equal(200, (await SendAsync(site, "PATCH " + draft, plan, "If-Match: \"0\"")).Status);
     }
 
     [Fact]
@@ -69,7 +90,7 @@ public sealed class DraftVersionTests(OneProcessSite site) : IClassFixture<OnePr
             "POST /api/drafts",
             new { article = new { headline = "First", body = "<p>Old</p>" } }
         );
-        Assert.Contains("ETag: \"0\"", created.Headers);
+        Assert.Contains("ETag: \"0-", created.Headers);
         return "/api/drafts/" + created["id"];
     }
 }

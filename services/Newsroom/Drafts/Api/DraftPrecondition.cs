@@ -6,8 +6,9 @@ using Broadsheet.Web;
 namespace Broadsheet.Newsroom.Drafts.Api;
 
 /// <summary>
-/// Honours <c>If-Match</c> on the changes of a draft, whose ETag is <see cref="Draft.GetRevision"/>. A <c>PATCH</c>
-/// compares it again when it writes. Other changes compare <see cref="Find"/> again, and take that version alone too.
+/// Honours <c>If-Match</c> on the changes of a draft, whose ETag is <see cref="DraftReport.Revision"/>. A <c>PATCH</c>
+/// compares it again when it writes, and other changes compare <see cref="Find"/> again. A version alone is a condition
+/// on the text only.
 /// </summary>
 internal static class DraftPrecondition
 {
@@ -41,11 +42,11 @@ internal static class DraftPrecondition
         if (!draft.Ok)
             return draft.Problem;
         var tag = GetTag(request);
+        if (!tag.Contains('-'))
+            return store.CheckVersion(draft.Value, version);
         if (HttpMethods.IsPatch(request.Method))
             return store.Expect(draft.Value, tag);
         // Publishing writes the draft last, and must not fail then.
-        return tag.Contains('-') && tag != draft.Value.GetRevision()
-            ? store.DescribeOutdated()
-            : store.CheckVersion(draft.Value, version);
+        return tag == DraftReport.Describe(draft.Value).Revision ? null : store.DescribeOutdated();
     }
 }

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace Broadsheet.Newsroom.Drafts.Api;
@@ -36,7 +38,7 @@ public sealed record DraftReport(
     string? ChangedBy
 )
 {
-    /// <summary>Its ETag without the quotes. It changes with its text, state, assignee and plan.</summary>
+    /// <summary>Its ETag without the quotes. It changes with any part of the draft.</summary>
     public required string Revision { get; init; }
 
     /// <summary>True for the draft of a static page.</summary>
@@ -73,7 +75,17 @@ public sealed record DraftReport(
     public DateTimeOffset? ShareExpires { get; init; }
 
     internal static DraftReport Summarize(Draft draft) =>
-        new(
+        Describe(draft) with
+        {
+            Comments = null,
+            ShareUrl = null,
+            ShareExpires = null,
+        };
+
+    /// <summary>Everything but the content, which an open editor has.</summary>
+    internal static DraftReport Describe(Draft draft)
+    {
+        var report = new DraftReport(
             draft.Id,
             draft.ArticleId,
             draft.State,
@@ -88,23 +100,21 @@ public sealed record DraftReport(
             draft.ChangedBy
         )
         {
-            Revision = draft.GetRevision(),
+            Revision = "",
             IsPage = draft.IsPage ? true : null,
             PageId = draft.PageId,
             IsQuickFix = draft.IsQuickFix ? true : null,
             Brief = draft.Brief,
             PlannedDay = draft.PlannedDay,
             Deadline = draft.Deadline,
-        };
-
-    /// <summary>Everything but the content, which an open editor has.</summary>
-    internal static DraftReport Describe(Draft draft) =>
-        Summarize(draft) with
-        {
             Comments = draft.Comments,
             ShareUrl = draft.ShareSecret is null ? null : $"/newsroom/preview/{draft.Id}.{draft.ShareSecret}",
             ShareExpires = draft.ShareExpires,
         };
+        // The version stands for the content. Hashing the report itself leaves out no field (RFC 9110, section 8.8.1).
+        var hash = SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(report));
+        return report with { Revision = $"{draft.Version}-{Convert.ToHexStringLower(hash, 0, 6)}" };
+    }
 
     internal static DraftReport Create(Draft draft) =>
         Describe(draft) with
