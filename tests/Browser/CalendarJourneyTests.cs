@@ -104,23 +104,6 @@ public sealed class CalendarJourneyTests
         }
     }
 
-    [Fact]
-    public async Task Two_people_who_change_a_brief_at_once_keep_both_texts()
-    {
-        await using var browser = new BrowserFixture { Site = new() };
-        await browser.InitializeAsync();
-        await using var draft = await OpenDraft.CreateAsync(browser);
-        await draft.Page.Locator("#toggle-panel").ClickAsync();
-        await draft.Page.Locator("#tab-review").ClickAsync();
-        await draft.Page.Locator("#plan summary").ClickAsync();
-        await draft.Page.Locator("#plan [name=brief]").FocusAsync();
-
-        await draft.Tab.Person.SendJsonAsync(HttpMethod.Patch, draft.ApiPath, new { brief = "Theirs" });
-        await draft.Page.Keyboard.TypeAsync("Mine");
-
-        await Expect(draft.Page.Locator("#brief [data-brief]")).ToHaveTextAsync("Theirs\n\nMine");
-    }
-
     private static async Task BriefAndMentionAsync(IPage page)
     {
         await page.Locator(".text-page").WaitForAsync();

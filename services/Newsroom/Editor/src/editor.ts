@@ -77,10 +77,10 @@ async function openEditor(): Promise<void> {
   });
 
   const session: Session = new Session(start, view, withSnapshot => saver.flush(withSnapshot));
-  const replica = new Replica(view, confirmed);
+  const replica = new Replica(view, confirmed, session.outbox);
   const bar = new Bar(session);
-  const saver = new Saver(session.path, tab, replica, journal, {
-    notify,
+  const saver = new Saver(session.path, tab, replica, session.outbox, journal, {
+    notify: message => bar.tell(message),
     getCursor: () => view.state.selection.head,
     showStatus: (status, error) => bar.showStatus(status, error),
     showDraft(draft, colleagues) {
@@ -91,7 +91,7 @@ async function openEditor(): Promise<void> {
   const panel = new Panel(session);
   const comments: Comments = new Comments(session, panel);
   const publishing = new PublishDialog(session, panel);
-  const displays = [bindFields(view, start.timeZone)];
+  const displays = [bindFields(session)];
   if (!start.draft.isPage) displays.push(bindRecordings(view, host), bindRelated(view, start.draft.articleId));
   const showFields = () => displays.forEach(display => display());
   const schedule = new Schedule(session, () => bar.showState(session.draft));
@@ -133,7 +133,7 @@ async function openEditor(): Promise<void> {
 function bindShortcuts(saver: Saver, publishing: PublishDialog): void {
   addEventListener('keydown', event => {
     if (!(event.ctrlKey || event.metaKey) || event.altKey || event.defaultPrevented) return;
-    if (event.code === 'KeyS') attempt(() => saver.flush().then(() => notify(t('draft.status.saved'))));
+    if (event.code === 'KeyS') attempt(() => saver.flush().then(() => notify(find('#status').textContent)));
     else if (event.code === 'KeyK') openPalette();
     else if (event.code === 'Period') find('#toggle-panel').click();
     else if (event.code === 'KeyF' && event.shiftKey) find('#open-find').click();

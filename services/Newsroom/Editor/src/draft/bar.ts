@@ -44,6 +44,12 @@ export class Bar {
     this.showAlert();
   }
 
+  /** Shows a message about the saving, which the news that the connection is back must not replace. */
+  tell(message: string): void {
+    this.wasOffline = false;
+    notify(message);
+  }
+
   private showDraft(draft: Draft): void {
     if (this.shownState !== `${draft.state} ${draft.articleId ?? draft.pageId}`) this.showState(draft);
     const isSubmitted = !this.session.start.mayPublish && (draft.state === 'InReview' || draft.state === 'Ready');

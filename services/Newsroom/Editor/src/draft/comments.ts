@@ -18,7 +18,7 @@ export class Comments {
   private readonly input = find<HTMLTextAreaElement>('textarea', this.form);
   private readonly quote = find('blockquote', this.form);
   private readonly list = find('#comments');
-  private id = createId();
+  private readonly noteTyped: () => void;
   private passage: Passage | undefined;
   private parent: string | undefined;
   private shown = '';
@@ -28,10 +28,11 @@ export class Comments {
     private readonly session: Session,
     private readonly panel: Panel,
   ) {
-    this.form.onreset = () => this.aim(undefined, undefined, '');
+    this.noteTyped = session.outbox.keepTyped(this.input, text => this.restore(text));
+    this.form.onreset = () => this.clear();
     this.form.onsubmit = event => {
       event.preventDefault();
-      attempt(() => this.send());
+      this.add();
     };
     this.input.onkeydown = ({ key, ctrlKey, metaKey }) => {
       if (key === 'Enter' && (ctrlKey || metaKey)) this.form.requestSubmit();
@@ -57,9 +58,11 @@ export class Comments {
     this.input.focus();
   }
 
-  /** Sends the comment that is still in the form, if any. */
-  async sendTyped(): Promise<void> {
-    if (this.input.value.trim()) await this.send();
+  /** Sends the comment that is still in the form, if any. Resolves to false if the server has rejected it. */
+  async sendTyped(): Promise<boolean> {
+    this.add();
+    await this.session.flush();
+    return this.input.value.trim() === '';
   }
 
   /** Keeps the chosen passage in place while the text changes. */
@@ -73,23 +76,40 @@ export class Comments {
     this.quote.hidden = quote === '';
   }
 
-  private async send(): Promise<void> {
-    const { id, parent } = this;
+  private add(): void {
+    const text = this.input.value;
+    if (!text.trim()) return;
+    const id = createId();
     // The cut may have split an emoji.
     const quote = this.passage && this.quote.textContent.replace(/\p{Surrogate}/gu, '');
-    await this.session.send('POST', '/comments', { id, text: this.input.value, quote, parent });
-    // A second click has sent the same comment.
-    if (id !== this.id) return;
-    const { view } = this.session;
+    const { view, outbox } = this.session;
+    outbox.addComment({ id, text, quote, parent: this.parent });
     if (this.passage && this.passage.from < this.passage.to) {
       const marked = view.state.tr.addMark(this.passage.from, this.passage.to, schema.mark('comment', { id }));
       view.dispatch(marked.setMeta('addToHistory', false));
     }
-    this.id = createId();
     this.form.reset();
   }
 
-  private show(comments: Comment[]): void {
+  private clear(): void {
+    this.aim(undefined, undefined, '');
+    // The form empties its fields only after the event.
+    this.input.value = '';
+    this.noteTyped();
+  }
+
+  private restore(text: string): void {
+    if (!this.input.value.includes(text)) this.input.value = `${this.input.value}\n\n${text}`.trim();
+    this.noteTyped();
+    // The text would otherwise keep the status from saying "Saved", unseen.
+    this.panel.open('review');
+  }
+
+  private show(stored: Comment[]): void {
+    const unsent = this.session.outbox.content.comments
+      .filter(({ id }) => !stored.some(one => one.id === id))
+      .map(one => ({ ...one, author: '', time: '', isResolved: false }));
+    const comments: Comment[] = [...stored, ...unsent];
     const next = JSON.stringify([comments, this.people]);
     if (this.shown === next) return;
     this.shown = next;
@@ -125,13 +145,7 @@ export class Comments {
       { id: `comment-${thread.id}`, className: thread.isResolved ? 'resolved' : '' },
       thread.quote ? h('blockquote', { dir: 'auto' }, thread.quote) : '',
       ...[thread, ...replies].flatMap(({ author, time, text }) => [
-        h(
-          'p',
-          { className: 'quiet' },
-          h('b', {}, h('bdi', {}, author)),
-          ` ${t('separator')} `,
-          this.session.formatTime(time),
-        ),
+        h('p', { className: 'quiet' }, ...this.describeOrigin(author, time)),
         h('p', { dir: 'auto' }, text),
       ]),
       waiting.length > 0 && !thread.isResolved
@@ -139,16 +153,22 @@ export class Comments {
         : '',
       h(
         'div',
-        { className: 'row' },
+        { className: 'row', hidden: !thread.time },
         createButton('reply', 'draft.reply', reply),
         createButton('resolve', thread.isResolved ? 'draft.reopen' : 'draft.resolve', () =>
           attempt(() => this.resolve(thread)),
         ),
-        thread.quote && !thread.isResolved
+        thread.quote && !thread.isResolved && this.findPassage(thread.id)
           ? createButton('show', 'draft.showPassage', () => this.select(thread.id))
           : '',
       ),
     );
+  }
+
+  // A comment has an author and a time once it is stored.
+  private describeOrigin(author: string, time: string): (Node | string)[] {
+    if (!time) return [t('draft.commentUnsent')];
+    return [h('b', {}, h('bdi', {}, author)), ` ${t('separator')} `, this.session.formatTime(time)];
   }
 
   private async resolve({ id, isResolved }: Comment): Promise<void> {

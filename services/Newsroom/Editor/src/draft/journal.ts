@@ -1,4 +1,5 @@
 import type { Article } from '../text';
+import type { OutboxContent } from './outbox';
 
 /** The version on which unsent steps build. */
 export interface JournalBase {
@@ -12,14 +13,16 @@ export interface JournalEntry {
   key: string;
   base: JournalBase;
   steps: string;
-  rescued: string[];
+  outbox?: OutboxContent;
+  /** Words to keep as comments, in an entry of release 0.7 or earlier. */
+  rescued?: string[];
 }
 
 const stores = ['steps', 'bases'] as const;
 const sparePrefix = 'newsroom.journal.';
 
 /**
- * Keeps a tab's unsent steps in IndexedDB. Each key press writes the steps. The base is large, and is written only when
+ * Keeps a tab's unsent work in IndexedDB. Each key press writes it. The base is large, and is written only when
  * it has changed. Where IndexedDB fails, the whole entry goes to `localStorage`. Where that fails too, the status
  * says so.
  */
@@ -70,17 +73,17 @@ export class Journal {
    * @param base Names the base by its identity, and serialises it.
    * @param adopted The key of an entry whose work this tab has taken over.
    */
-    async write(...entry: Parameters<Journal['writeOnce']>): Promise<boolean> {
+  async write(...entry: Parameters<Journal['writeOnce']>): Promise<boolean> {
     const number = ++this.writes;
-    const [base, steps, rescued, adopted] = entry;
+    const [base, steps, outbox, adopted] = entry;
     let isStored = await this.writeOnce(...entry);
     // Safari cuts the connection of a tab in the background.
     if (!isStored) await (this.connecting ??= this.reconnect());
     // An older entry must not replace a newer one.
     if (!isStored && number === this.writes) isStored = await this.writeOnce(...entry);
     if (!isStored && number !== this.writes) return false;
-    const isNeeded = !isStored && (steps !== '' || rescued.length > 0);
-    const isSpared = writeSpare(this.key, isNeeded ? { key: this.key, base: base.toJournal(), steps, rescued } : null);
+    const isNeeded = !isStored && (steps !== '' || outbox !== undefined);
+    const isSpared = writeSpare(this.key, isNeeded ? { key: this.key, base: base.toJournal(), steps, outbox } : null);
     if (adopted && (isStored || isSpared)) writeSpare(adopted, null);
     return isStored || isSpared;
   }
@@ -94,7 +97,7 @@ export class Journal {
   private writeOnce(
     base: { toJournal(): JournalBase },
     steps: string,
-    rescued: string[],
+    outbox: OutboxContent | undefined,
     adopted?: string,
   ): Promise<boolean> {
     return new Promise(resolve => {
@@ -106,9 +109,9 @@ export class Journal {
       try {
         const transaction = this.database.transaction(stores, 'readwrite');
         const [rows, bases] = [transaction.objectStore('steps'), transaction.objectStore('bases')];
-        const isEmpty = steps === '' && rescued.length === 0;
+        const isEmpty = steps === '' && outbox === undefined;
         for (const key of [adopted, isEmpty && this.key]) if (key) [rows, bases].forEach(store => store.delete(key));
-        if (!isEmpty) rows.put({ key: this.key, steps, rescued }, this.key);
+        if (!isEmpty) rows.put({ key: this.key, steps, outbox }, this.key);
         if (!isEmpty && this.writtenBase !== base) bases.put({ key: this.key, ...base.toJournal() }, this.key);
         this.writtenBase = isEmpty ? undefined : base;
         const count = bases.count(this.key);

@@ -14,7 +14,7 @@ export function suggestMentions(input: HTMLTextAreaElement, listPeople: () => Pe
       const onclick = () => {
         input.setRangeText(`${name} `, end - (typed?.length ?? 0), end, 'end');
         input.focus();
-        update();
+        input.dispatchEvent(new Event('input'));
       };
       return h('button', { type: 'button', onclick }, h('bdi', {}, name));
     });

@@ -21,6 +21,7 @@ export interface Draft {
   isQuickFix?: boolean;
   state: 'Draft' | 'InReview' | 'Returned' | 'Ready' | 'Published' | 'Binned';
   version: number;
+  revision: string;
   headline: string;
   assigneeId?: string;
   assigneeName?: string;

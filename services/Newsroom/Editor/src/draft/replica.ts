@@ -1,11 +1,13 @@
 import { collab, receiveTransaction, sendableSteps } from 'prosemirror-collab';
-import type { Node } from 'prosemirror-model';
+import type { Attrs, Node } from 'prosemirror-model';
 import { EditorState, type Transaction } from 'prosemirror-state';
 import { Mapping, Step, Transform } from 'prosemirror-transform';
 import type { EditorView } from 'prosemirror-view';
 import { type Article, parseArticle, schema, serializeArticle } from '../text';
 import type { JournalBase, JournalEntry } from './journal';
+import { isSame, mergeField } from './merge';
 import { createId, type DraftText } from './model';
+import type { Outbox } from './outbox';
 import { findSteps, readInsertedText } from './steps';
 
 /** A save of the server's log: steps, or an article that replaced the text. See DraftSave.cs. */
@@ -48,14 +50,12 @@ export class Replica {
   /** The unsent steps as JSON without the brackets of the array. */
   unsent = '';
 
-  /** Words whose place in the text is gone, and which still have to be stored as comments. */
-  rescued: string[] = [];
-
   private readonly ids = new WeakMap<Transaction, string>();
 
   constructor(
     private readonly view: EditorView,
     public confirmed: Confirmed,
+    private readonly outbox: Outbox,
   ) {}
 
   /** Notes a change that was made in this tab. */
@@ -74,14 +74,26 @@ export class Replica {
     };
   }
 
-  /** Applies the next save of the server's log, and moves the unsent steps behind it. Throws if it does not fit. */
-  receive(save: Save): void {
+  /** Applies the next saves of the server's log, and moves the unsent steps behind them. Throws if one does not fit. */
+  receive(saves: Save[]): void {
+    const mine = this.view.state.doc.attrs;
+    let base = this.confirmed.doc.attrs;
+    try {
+      for (const save of saves) base = this.receiveSave(save) ?? base;
+    } finally {
+      // Once for all saves, because a value through which a colleague only passed is no conflict.
+      this.mergeFields(base, mine);
+    }
+  }
+
+  // Returns the fields after this tab's own steps, if the save has any.
+  private receiveSave(save: Save): Attrs | undefined {
     const article = save.article ? (JSON.parse(save.article) as Article) : this.confirmed.article;
     const sent = JSON.parse(save.steps ?? '[]') as SentStep[];
     const steps = save.article
       ? findSteps(this.confirmed.doc, parseArticle(article))
       : sent.map(([, step]) => Step.fromJSON(schema, step));
-    const { doc } = steps.reduce((transform, step) => transform.step(step), new Transform(this.confirmed.doc));
+    const { doc, docs } = steps.reduce((transform, step) => transform.step(step), new Transform(this.confirmed.doc));
     const before = this.listUnsent();
     const [own, saved] = [new Set(before.map(({ id }) => id)), new Set(sent.map(([id]) => id))];
     const senders = steps.map((_, index) => (own.has(sent[index]?.[0] ?? '') ? ownClient : 'other'));
@@ -92,22 +104,40 @@ export class Replica {
     const kept = new Set(after.map(({ id }) => id));
     this.rescue(before.filter(({ id }) => !kept.has(id) && !saved.has(id)).map(({ step }) => step));
     this.unsent = JSON.stringify(after.map(({ id, step }) => [id, step.toJSON() as unknown])).slice(1, -1);
+    const lastOwn = senders.lastIndexOf(ownClient);
+    return lastOwn < 0 ? undefined : (docs[lastOwn + 1] ?? doc).attrs;
+  }
+
+  // A step sets a whole field, so an unsent one would undo what colleagues have done to that field.
+  private mergeFields(base: Attrs, mine: Attrs): void {
+    const transaction = this.view.state.tr.setMeta('addToHistory', false);
+    const lost: [string, unknown][] = [];
+    for (const [name, theirs] of Object.entries(this.confirmed.doc.attrs)) {
+      const { value, isLost } = mergeField(name, base[name], mine[name], theirs);
+      if (isLost) lost.push([name, mine[name]]);
+      if (!isSame(value, transaction.doc.attrs[name])) transaction.setDocAttribute(name, value);
+    }
+    this.outbox.rescueFields(lost);
+    if (transaction.docChanged) this.view.dispatch(transaction);
   }
 
   /** Continues the work of another tab. This tab must have no unsent steps. */
-  adopt({ base, steps, rescued }: JournalEntry): void {
+  adopt({ base, steps }: JournalEntry): void {
+    if (steps === '') return;
     const sent = (JSON.parse(`[${steps}]`) as SentStep[]).map(([id, step]) => ({
       id,
       step: Step.fromJSON(schema, step),
     }));
     this.reset(new Confirmed(base.version, schema.nodeFromJSON(base.document), base.article), sent);
-    this.rescued = [...this.rescued, ...rescued];
   }
 
   /** Starts again from the server's text, when the steps that lead there are missing or do not fit. */
   restart(confirmed: Confirmed): void {
+    const base = this.confirmed.doc.attrs;
+    const mine = this.view.state.doc.attrs;
     this.rescue(this.listUnsent().map(({ step }) => step));
     this.reset(confirmed, []);
+    this.mergeFields(base, mine);
   }
 
   /**
@@ -156,8 +186,6 @@ export class Replica {
   }
 
   private rescue(steps: Step[]): void {
-    const words = readInsertedText(steps);
-    // A comment has at most 10,000 characters, and a character outside the BMP counts twice.
-    if (words) this.rescued = [...this.rescued, ...(words.match(/.{1,5000}/gsu) ?? [])];
+    this.outbox.rescueWords(readInsertedText(steps));
   }
 }

@@ -28,7 +28,7 @@ export function bindReview(session: Session, panel: Panel, schedule: Schedule, c
         const stopsSchedule = isSetBack ? await schedule.askWhetherToStop() : undefined;
         if (stopsSchedule === null) return;
         // It is the reason for the step.
-        await comments.sendTyped();
+        if (!(await comments.sendTyped())) return;
         await session.send('PATCH', '', { state, stopsSchedule });
         if (state === 'Binned') return location.assign('/newsroom');
         notify(t(`state.${session.draft.state}`));
@@ -39,7 +39,8 @@ export function bindReview(session: Session, panel: Panel, schedule: Schedule, c
   const assignee = find<HTMLSelectElement>('#assignee');
   let people: Person[] = [];
   let shown = '';
-  const showAssignee = ({ assigneeId = '', assigneeName = '' }: Draft) => {
+  const showAssignee = ({ assigneeName = '' }: Draft) => {
+    const assigneeId = session.outbox.readField('assigneeId') ?? '';
     const options = new Map([['', t('draft.nobody')], ...people.map(({ id, name }) => [id, name] as const)]);
     if (!options.has(assigneeId)) options.set(assigneeId, assigneeName);
     const next = JSON.stringify([assigneeId, ...options]);
@@ -47,8 +48,10 @@ export function bindReview(session: Session, panel: Panel, schedule: Schedule, c
       assignee.replaceChildren(...[...options].map(([id, name]) => new Option(name, id, false, id === assigneeId)));
     shown = next;
   };
-  assignee.onchange = () =>
-    attempt(() => session.send('PATCH', '', { assigneeId: assignee.value }).finally(() => (shown = '')));
+  assignee.onchange = () => {
+    session.outbox.writeField('assigneeId', assignee.value);
+    shown = '';
+  };
   panel.onOpen(() =>
     attempt(async () => {
       people = await request('GET', `${session.path}/assignees`);

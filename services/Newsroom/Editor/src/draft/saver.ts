@@ -1,8 +1,8 @@
 import type { Transaction } from 'prosemirror-state';
 import { request, RequestError } from '../page/request';
-import { t } from '../page/text';
 import type { Journal, JournalEntry } from './journal';
 import type { Colleague, Draft, DraftText } from './model';
+import type { Outbox } from './outbox';
 import { Confirmed, type Replica, type Save } from './replica';
 
 /** The place of the newest letter: on the server, only in this browser's storage, or only in this page. */
@@ -30,7 +30,7 @@ const timeoutMs = 10_000;
 // JsonBody.MaxBytes, less room for the rest of the request.
 const maxSaveBytes = 7_999_000;
 
-/** Writes each change to the journal at once, and exchanges steps with the server, one request at a time. */
+/** Writes each change to the journal at once, and sends it to the server, one request at a time. */
 export class Saver {
   private status: SaveStatus = 'saved';
   private error: RequestError | undefined;
@@ -48,12 +48,20 @@ export class Saver {
     private readonly path: string,
     private readonly tab: string,
     private readonly replica: Replica,
+    private readonly outbox: Outbox,
     private readonly journal: Journal,
     private readonly host: SaverHost,
-  ) {}
+  ) {
+    outbox.onChange = () => this.noteChange();
+  }
 
+  /** Whether something on the screen is not on the server. */
   get hasUnsent(): boolean {
-    return this.replica.unsent !== '' || this.replica.rescued.length > 0;
+    return this.replica.unsent !== '' || !this.outbox.isEmpty;
+  }
+
+  private get hasSendable(): boolean {
+    return this.replica.unsent !== '' || this.outbox.hasSendable;
   }
 
   /** Begins with the work that earlier visits have left in the journal. */
@@ -75,19 +83,23 @@ export class Saver {
   record(transaction: Transaction): void {
     this.replica.record(transaction);
     this.isEditedSinceRejection = true;
+    this.noteChange();
+  }
+
+  private noteChange(): void {
     this.store();
     this.unsentSince ??= performance.now();
     if (this.failures === 0) this.schedule(Math.min(pauseMs, this.unsentSince + longestUnsentMs - performance.now()));
   }
 
   /**
-   * Resolves when the server has everything, or throws its error.
+   * Resolves when the server has everything that was entered, or throws its error.
    * @param withSnapshot Sends the text even without steps, so that the server has just what this person sees.
    */
   async flush(withSnapshot = false): Promise<void> {
     await this.exchange;
     this.needsSnapshot ||= withSnapshot;
-    while (this.hasUnsent || this.needsSnapshot) {
+    while (this.hasSendable || this.needsSnapshot) {
       await this.run();
       if (this.error) throw this.error;
     }
@@ -101,6 +113,7 @@ export class Saver {
   private run(): Promise<void> {
     return (this.exchange ??= this.tryExchange().finally(() => {
       this.exchange = undefined;
+      this.tellNotices();
       this.show();
       this.schedule(this.findDelay());
     }));
@@ -109,7 +122,7 @@ export class Saver {
   private findDelay(): number {
     if (this.failures > 0) return Math.min(retryMs.first * 2 ** (this.failures - 1), retryMs.longest);
     if (this.isBehind) return 0;
-    if (this.hasUnsent) return pauseMs;
+    if (this.hasSendable) return pauseMs;
     return document.hidden ? pollMs.hidden : this.isTogether ? pollMs.together : pollMs.alone;
   }
 
@@ -122,8 +135,9 @@ export class Saver {
         this.store();
       }
       await this.exchangeSteps();
-      await this.sendRescued();
-      if (!this.hasUnsent) this.adoptNext();
+      // The steps go first, because the section decides who can be assigned or mentioned.
+      if (!this.isBehind) await this.outbox.send();
+      if (!this.hasSendable) this.adoptNext();
       [this.error, this.failures] = [undefined, 0];
     } catch (error) {
       this.error = error instanceof RequestError ? error : new RequestError(String(error), 500);
@@ -152,7 +166,7 @@ export class Saver {
       this.isBehind = true;
     }
     try {
-      for (const next of response.saves) this.replica.receive(next);
+      this.replica.receive(response.saves);
     } catch {
       return this.restart();
     }
@@ -169,27 +183,27 @@ export class Saver {
     this.host.showDraft(text.draft);
   }
 
-  private async sendRescued(): Promise<void> {
-    for (const text of this.replica.rescued) {
-      const draft = await request<Draft>('POST', `${this.path}/comments`, { text, quote: t('draft.rescuedQuote') });
-      this.replica.rescued = this.replica.rescued.slice(1);
-      this.store();
-      this.host.showDraft(draft);
-      this.host.notify(t('draft.rescued'));
-    }
+  private tellNotices(): void {
+    const notices = this.outbox.takeNotices();
+    if (notices) this.host.notify(notices);
   }
 
   private adoptNext(): void {
     const entry = this.leftovers.shift();
     if (!entry) return;
     this.replica.adopt(entry);
+    if (entry.outbox) this.outbox.adopt(entry.outbox);
+    for (const words of entry.rescued ?? []) this.outbox.rescueWords(words);
     this.isEditedSinceRejection = this.isBehind = true;
     this.store(entry.key);
   }
 
   private store(adopted?: string): void {
     if (this.hasUnsent && this.status === 'saved') this.show('unsaved');
-    const write = () => this.journal.write(this.replica.confirmed, this.replica.unsent, this.replica.rescued, adopted);
+    const write = () => {
+      const outbox = this.outbox.isEmpty ? undefined : this.outbox.content;
+      return this.journal.write(this.replica.confirmed, this.replica.unsent, outbox, adopted);
+    };
     void write()
       .then(isStored => isStored || write())
       .then(isStored => this.show(isStored ? 'device' : 'unsaved'));

@@ -3,6 +3,7 @@ import { find } from '../page/dom';
 import { request } from '../page/request';
 import { locale } from '../page/text';
 import type { Draft, DraftText } from './model';
+import { Outbox } from './outbox';
 
 /** The data that the server puts into the page, see EditorPage.razor. */
 export interface Start extends DraftText {
@@ -16,20 +17,21 @@ export interface Start extends DraftText {
 /** The open draft, as the panel and the dialogs share it. */
 export class Session {
   readonly path: string;
+  readonly outbox: Outbox = new Outbox(this);
   draft: Draft;
   private readonly listeners: ((draft: Draft) => void)[] = [];
 
   constructor(
     readonly start: Start,
     readonly view: EditorView,
-    /** Resolves when the server has the whole text. */
+    /** Resolves when the server has the whole text, and what the outbox can send. */
     readonly flush: (withSnapshot?: boolean) => Promise<void>,
   ) {
     this.draft = start.draft;
     this.path = `/drafts/${start.draft.id}`;
   }
 
-  /** Calls the listener now, and whenever the server has sent the draft. */
+  /** Calls the listener now, and whenever the server has sent the draft or the outbox has changed by itself. */
   watch(listener: (draft: Draft) => void): void {
     this.listeners.push(listener);
     listener(this.draft);

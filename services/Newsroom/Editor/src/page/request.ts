@@ -14,14 +14,20 @@ export class RequestError extends Error {
 }
 
 /** Calls an endpoint below /newsroom/api. A file is sent as it is, any other body as JSON. */
-export async function request<T>(method: string, path: string, body?: unknown, waitMs = timeoutMs): Promise<T> {
+export async function request<T>(
+  method: string,
+  path: string,
+  body?: unknown,
+  waitMs = timeoutMs,
+  headers: Record<string, string> = {},
+): Promise<T> {
   const isFile = body instanceof Blob;
   let response: Response;
   let json: unknown;
   try {
     response = await fetch(`/newsroom/api${path}`, {
       method,
-      headers: isFile || body === undefined ? {} : { "Content-Type": "application/json" },
+      headers: isFile || body === undefined ? headers : { ...headers, "Content-Type": "application/json" },
       body: isFile ? body : body === undefined ? null : JSON.stringify(body),
       signal: isFile ? null : AbortSignal.timeout(waitMs),
     });
