@@ -99,7 +99,7 @@ public static class GatewayService
         builder.AddServiceClient("storage");
         builder.Services.AddJob<TakedownPoller>();
         builder.Services.AddSingleton(services => services.GetRequiredKeyedService<RenderingClient>(ContentKind.Page));
-        builder.Services.AddSingleton<PictureCache>();
+        builder.Services.AddSingleton<PictureCache>().AddSingleton<PageAdmission>();
         builder.Services.AddSingleton<PageCache>();
         builder.Services.AddSingleton<PageHeaders>();
         builder.Services.AddSingleton<PageEndpoint>();
@@ -145,7 +145,8 @@ public static class GatewayService
                 services.GetRequiredService<IOptions<GatewayOptions>>().Value,
                 services.GetRequiredService<ILogger<RenderingClient>>(),
                 kind,
-                FindSiteAddress(services.GetRequiredService<IOptions<SiteOptions>>().Value)
+                FindSiteAddress(services.GetRequiredService<IOptions<SiteOptions>>().Value),
+                services.GetRequiredService<PageAdmission>()
             )
         );
     }

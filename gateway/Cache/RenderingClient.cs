@@ -17,7 +17,8 @@ internal sealed partial class RenderingClient(
     GatewayOptions options,
     ILogger<RenderingClient> logger,
     ContentKind kind = ContentKind.Page,
-    string? siteAddress = null
+    string? siteAddress = null,
+    PageAdmission? admission = null
 ) : IDisposable
 {
     /// <summary>Maximum size of a page in bytes.</summary>
@@ -35,7 +36,6 @@ internal sealed partial class RenderingClient(
     // Separate limits, so that a flood of invented addresses cannot block the refresh of cached pages.
     private readonly ConcurrencyLimiter refreshLimiter = CreateLimiter(options, kind);
     private readonly ConcurrencyLimiter newPageLimiter = CreateLimiter(options, kind);
-    private readonly SemaphoreSlim admission = new(1);
     private readonly string service = kind == ContentKind.Page ? "Rendering" : "Storage";
     private int isReachable = -1;
     private string? otherAddress;
@@ -61,8 +61,8 @@ internal sealed partial class RenderingClient(
         using var permit = await AcquirePermitAsync(isCached ? refreshLimiter : newPageLimiter);
         if (!permit.IsAcquired)
             return new(false, null, IsBusy: true);
-        if (!isCached)
-            await YieldToRunningWorkAsync();
+        if (!isCached && admission is not null)
+            await admission.WaitAsync();
         var timeLimit = kind == ContentKind.Picture && !isCached ? NewPictureTimeLimit : options.RenderTimeLimit;
         using var timeout = new CancellationTokenSource(timeLimit, time);
         try
@@ -110,7 +110,6 @@ internal sealed partial class RenderingClient(
     {
         refreshLimiter.Dispose();
         newPageLimiter.Dispose();
-        admission.Dispose();
     }
 
     private static ConcurrencyLimiter CreateLimiter(GatewayOptions options, ContentKind kind) =>
@@ -137,15 +136,6 @@ internal sealed partial class RenderingClient(
         {
             return lease;
         }
-    }
-
-    // In the all-in-one process, pages and editors' requests share the thread pool. New pages wait here and enter its
-    // queue one at a time, so each step of an editor's request finds one page ahead of it and not a crawler's dozens.
-    private async Task YieldToRunningWorkAsync()
-    {
-        await admission.WaitAsync();
-        await Task.Yield();
-        admission.Release();
     }
 
     // During a rolling move, some processes still have the former address. Release 0.6 names none.

@@ -228,7 +228,7 @@ internal sealed class SimulatedSite : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.AddModule(new RenderingService());
         builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Time));
-        builder.Services.AddSingleton(bus);
+        builder.Services.AddSingleton(bus).AddSingleton<BusConnectionMonitor>();
         builder.Services.AddHttpClient("search").ConfigurePrimaryHttpMessageHandler(() => new EmptySearch());
         // Never started, so that nothing runs in the background.
         rendering = builder.Build();

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
+using Broadsheet.Hosting.Messaging;
 using Broadsheet.Hosting.Modules;
 using Broadsheet.Rendering;
 using Broadsheet.Rendering.ReadModel;
@@ -46,6 +47,7 @@ public abstract class ReaderOutputTests : IAsyncLifetime
         builder
             .Services.RemoveAll<IHostedService>()
             .AddSingleton(bus.GetRequiredService<IBus>())
+            .AddSingleton<BusConnectionMonitor>()
             .AddSingleton<TimeProvider>(new FakeTimeProvider(Noon));
         app = builder.Build();
         app.Urls.Add("http://127.0.0.1:0");

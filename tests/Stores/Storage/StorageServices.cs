@@ -18,6 +18,8 @@ internal static class StorageServices
     /// <summary>Starts the bus. The services use the store and the clock of a test.</summary>
     public static async Task<ServiceProvider> StartAsync(IArticleStore store, TimeProvider time)
     {
+        // Not a service: it never connects, so the editor would announce nothing.
+        var connection = new BusConnectionMonitor(NullLogger<BusConnectionMonitor>.Instance);
         var services = new ServiceCollection()
             .AddSingleton(store)
             .AddSingleton(time)
@@ -26,9 +28,8 @@ internal static class StorageServices
             .AddSingleton<StoryLinker>()
             .AddSingleton(Options.Create(new StorageOptions()))
             .AddSingleton(Options.Create(new SiteOptions()))
-            .AddSingleton<BusConnectionMonitor>()
-            .AddSingleton<StoreArticle>()
-            .AddSingleton<ExecuteOrder>()
+            .AddSingleton(provider => ActivatorUtilities.CreateInstance<StoreArticle>(provider, connection))
+            .AddSingleton(provider => ActivatorUtilities.CreateInstance<ExecuteOrder>(provider, connection))
             .AddSingleton<ArticleEditor>()
             .AddSingleton(provider => CreateIdleGuard(store, provider.GetRequiredService<ArticleEditor>(), time))
             .AddMassTransitTestHarness(TextWriter.Null)
