@@ -30,7 +30,22 @@ internal sealed partial class KilledArticleEraser(
         var found = await storage.FindErasureScopeAsync(id, cancellation);
         if (found.Value is not { } scope)
             return found.Problem!;
-        await unfinished.BeginAsync(new(scope.Id, IsPicture: false, by));
+        var removal = new UnfinishedRemoval(scope.Id, IsPicture: false, by);
+        await unfinished.BeginAsync(removal);
+        var erased = await EraseEverywhereAsync(scope, by, cancellation).CatchOutageAsync();
+        if (!erased.Ok)
+            return await unfinished.RecordAsync(removal, erased.Problem);
+        await unfinished.RemoveAsync(scope.Id);
+        sqlite?.EmptyLog();
+        return erased;
+    }
+
+    private async Task<Result<ErasureReport>> EraseEverywhereAsync(
+        ErasureScope scope,
+        string? by,
+        CancellationToken cancellation
+    )
+    {
         string[] ids = [scope.Id, .. scope.Copies];
         string[] media = [.. scope.Media.Union(await cleanup.ListMediaAsync(ids, cancellation))];
         var kept = await cleanup.DeleteRecordsAsync(ids, media, cancellation);
@@ -42,24 +57,15 @@ internal sealed partial class KilledArticleEraser(
             By = by,
             OtherMedia = media,
         };
-        var erased = await storage.EraseAsync(scope.Id, order, CancellationToken.None).CatchOutageAsync();
+        var erased = await storage.EraseAsync(scope.Id, order, CancellationToken.None);
         if (erased.Value is not { } tombstone)
-            return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), erased.Problem!);
+            return erased.Problem!;
         Log.Erased(logger, scope.Id, by);
         await intake.RecordErasureAsync(tombstone);
         var late = await WaitForProcessesAsync(tombstone);
-        try
-        {
-            // Events that were under way may have left new records.
-            await cleanup.DeleteRecordsAsync(ids, [], CancellationToken.None);
-            await cleanup.RemoveDeletedAsync(media, CancellationToken.None);
-        }
-        catch (OutageException outage)
-        {
-            return await unfinished.RecordAsync(new(scope.Id, IsPicture: false, by), outage.Problem);
-        }
-        await unfinished.RemoveAsync(scope.Id);
-        sqlite?.EmptyLog();
+        // Events that were under way may have left new records.
+        await cleanup.DeleteRecordsAsync(ids, [], CancellationToken.None);
+        await cleanup.RemoveDeletedAsync(media, CancellationToken.None);
         return new ErasureReport(scope.Id, late);
     }
 

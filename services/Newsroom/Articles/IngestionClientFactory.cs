@@ -66,6 +66,7 @@ internal sealed class IngestionClientFactory(
 
     private Problem Explain(Problem problem, Actor? actor)
     {
+        ActJournal.NoteProblem(context, problem.Code);
         if (problem == IngestionClient.Unavailable)
             return problem with { Detail = text["error.down"] };
         // The API speaks of keys. A person's role was checked before, so the section is the reason.

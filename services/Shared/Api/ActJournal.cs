@@ -46,9 +46,12 @@ public sealed partial class ActJournal(
         services.AddJob<ActJournal>();
     }
 
-    /// <summary>Whether a write with this status may have had any effect, or none.</summary>
-    public static bool IsUncertain(int? status) =>
-        status is >= StatusCodes.Status500InternalServerError and not StatusCodes.Status507InsufficientStorage;
+    /// <summary>Passes on a request's problem. If that promises that a job finishes the act, the job logs it.</summary>
+    public static void NoteProblem(HttpContext context, string? code)
+    {
+        if (code == "removal.pending")
+            context.Features.Set(new LeftToJob());
+    }
 
     /// <summary>Runs a write. It is logged as interrupted if it throws, its status is uncertain or it dies.</summary>
     /// <param name="request">The request.</param>
@@ -61,7 +64,8 @@ public sealed partial class ActJournal(
         try
         {
             await TryAsync(note, () => acts.SetAsync(note, request.HttpContext.RequestAborted));
-            if (!IsUncertain(await write()))
+            var status = await write();
+            if (!IsUncertain(status) || request.HttpContext.Features.Get<LeftToJob>() is not null)
                 await TryAsync(note, () => acts.RemoveAsync(note.Id, CancellationToken.None));
         }
         finally
@@ -94,6 +98,9 @@ public sealed partial class ActJournal(
         }
     }
 
+    private static bool IsUncertain(int? status) =>
+        status is >= StatusCodes.Status500InternalServerError and not StatusCodes.Status507InsufficientStorage;
+
     private OpenAct Create(ActSender actor, string action, string? subject)
     {
         var now = time.Now();
@@ -121,6 +128,8 @@ public sealed partial class ActJournal(
             Log.Failed(logger, open.Id, open.Act.Action, exception.Message);
         }
     }
+
+    private sealed record LeftToJob;
 
     private static partial class Log
     {

@@ -95,6 +95,11 @@ public static class ApiAudit
                     response is EmptyHttpResult
                         ? context.Response.StatusCode
                         : (response as IStatusCodeHttpResult)?.StatusCode;
+                if (response is ProblemHttpResult problem)
+                    ActJournal.NoteProblem(
+                        context,
+                        problem.ProblemDetails.Extensions.AsReadOnly().GetValueOrDefault("code") as string
+                    );
                 var isDone = status < StatusCodes.Status300MultipleChoices || response is IFileHttpResult;
                 if (isDone && describe(context, (response as IValueHttpResult)?.Value) is { } declared)
                     acts.Add(declared with { Action = context.Features.Get<ExactAction>()?.Name ?? declared.Action });

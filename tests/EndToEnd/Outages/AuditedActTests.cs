@@ -67,23 +67,28 @@ public sealed class AuditedActTests(FaultySite site) : IClassFixture<FaultySite>
         );
     }
 
-    [Fact]
-    public async Task An_erasure_that_stops_at_any_call_after_its_lookup_finishes_by_itself()
+    [Theory]
+    [InlineData("POST /api/articles/{killed}/erase", 1)]
+    [InlineData("POST /newsroom/articles/{killed}/erase confirm=on", 2)]
+    public async Task An_erasure_that_stops_after_its_lookup_finishes_by_itself_with_one_entry(
+        string write,
+        int lookups
+    )
     {
-        for (var cut = 1; ; cut++)
+        for (var cut = lookups; ; cut++)
         {
-            var run = await PrepareAsync("POST /api/articles/{killed}/erase", "lacks /api/articles/{killed} {old}");
+            var run = await PrepareAsync(write, "lacks /api/articles/{killed} {old}");
             var trail = await AuditTrail.StartAsync(site);
             var calls = 0;
 
-            await run.SendAsync(_ => calls++ >= cut ? CallFault.LostRequest : CallFault.None);
+            await run.SendAsync(_ => calls++ == cut ? CallFault.LostRequest : CallFault.None);
             await site.AdvanceAsync(PastLeases);
 
             Assert.Null(await run.FindMissingEffectAsync());
-            Assert.Single(await trail.ListAsync(), entry => entry.Action == "article.erased");
+            Assert.Equal("article.erased", Assert.Single(await trail.ListAsync()).Action);
             if (calls <= cut)
             {
-                Assert.True(cut > 1, "No call has failed.");
+                Assert.True(cut > lookups, "No call has failed.");
                 return;
             }
         }
