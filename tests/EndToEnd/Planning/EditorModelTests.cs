@@ -30,8 +30,9 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
     {
         random = new(seed);
         editor = await site.GetOwnerAsync();
+        await LeaveEndOfMinuteAsync();
         // Most stories begin scheduled, with an end that a move can pass.
-        var window = new { embargo = site.Now.AddMinutes(6), unpublishAt = site.Now.AddMinutes(8) };
+        var window = new { embargo = GetTime(6), unpublishAt = GetTime(8) };
         await story.PostAsync(seed % 4 == 0 ? null : window);
         await story.ReadAsync();
         draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
@@ -55,6 +56,7 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             await TranslateAsync();
         for (var step = 0; step < Steps; step++)
         {
+            await LeaveEndOfMinuteAsync();
             var choice = random.Next(acts.Length);
             trail.Add($"act {choice}");
             await acts[choice]();
@@ -191,9 +193,14 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
 
     private void Require(bool holds, string fault) => Assert.True(holds, $"{fault} after:\n{string.Join('\n', trail)}");
 
-    // Far enough for the clock not to pass it during a step.
-    private string PickTime() =>
-        site.Now.AddMinutes(random.Next(3, 12)).ToString("yyyy-MM-ddTHH:mm:00Z", CultureInfo.InvariantCulture);
+    // The clock runs on during a step, and must not pass one of the story's times, which are whole minutes.
+    private Task LeaveEndOfMinuteAsync() =>
+        site.Now.Second < 30 ? Task.CompletedTask : site.AdvanceAsync(TimeSpan.FromSeconds(61 - site.Now.Second));
+
+    private string PickTime() => GetTime(random.Next(3, 12));
+
+    private string GetTime(int minutes) =>
+        site.Now.AddMinutes(minutes).ToString("yyyy-MM-ddTHH:mm:00Z", CultureInfo.InvariantCulture);
 
     private static DateTimeOffset? Parse(string? time) =>
         time is null ? null : DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
