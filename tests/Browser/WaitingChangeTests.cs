@@ -35,6 +35,53 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
     }
 
     [Fact]
+    public async Task A_note_stays_in_the_dialog_while_the_editor_goes_back_to_the_text()
+    {
+        var story = new TestStory(browser.Site);
+        await story.PostAsync();
+        await story.ReadAsync();
+        var editor = await NewsroomClient.CreateAsync(browser.Site);
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+        await using var tab = await NewsroomPage.OpenAsync(browser, editor, $"/newsroom/drafts/{draft.Id}");
+        var page = tab.Page;
+        await page.Locator("#open-publish").ClickAsync();
+        await page.Locator(".publish-note summary").ClickAsync();
+        await page.Locator("#publish [name=noteKind]").SelectOptionAsync("Retraction");
+        await page.Locator("#publish [name=note]").FillAsync("The source was forged.");
+
+        await page.Keyboard.PressAsync("Escape");
+        await page.Locator("#open-publish").ClickAsync();
+
+        await Expect(page.Locator("#publish [name=note]")).ToBeVisibleAsync();
+        await Expect(page.Locator("#publish [name=note]")).ToHaveValueAsync("The source was forged.");
+        await Expect(page.Locator("#publish [name=noteKind]")).ToHaveValueAsync("Retraction");
+    }
+
+    [Fact]
+    public async Task The_dialog_asks_before_a_translation_overtakes_its_original()
+    {
+        var story = new TestStory(browser.Site);
+        await story.PostAsync(new { embargo = "2071-01-01T12:00:00Z" });
+        await story.ReadAsync();
+        var editor = await NewsroomClient.CreateAsync(browser.Site);
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id, translateTo = "fa" });
+        await using var tab = await NewsroomPage.OpenAsync(browser, editor, $"/newsroom/drafts/{draft.Id}");
+        var page = tab.Page;
+        await page.Locator("#open-publish").ClickAsync();
+        await Expect(page.Locator("#publish [name=when][value=later]")).ToBeCheckedAsync();
+        await Expect(page.Locator("#publish-ahead")).ToBeHiddenAsync();
+
+        await page.Locator("#publish [name=when][value=now]").CheckAsync();
+        await page.Locator("#publish .primary").ClickAsync();
+
+        await Expect(page.Locator("#publish-ahead input:invalid")).ToBeFocusedAsync();
+        await CheckAsync(tab, "publish-ahead");
+        await page.Locator("#publish-ahead input").CheckAsync();
+        await page.Locator("#publish .primary").ClickAsync();
+        await Expect(page.Locator("#publish-title")).ToHaveTextAsync("Published");
+    }
+
+    [Fact]
     public async Task The_editor_shows_an_unfinished_order_until_it_is_cancelled()
     {
         await using var draft = await OpenDraft.CreateAsync(browser, "<p>Text</p>");

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 
 namespace Broadsheet.Newsroom.History;
@@ -22,19 +23,23 @@ internal sealed class ReleaseCheck(IngestionClient api, UiText text, TimeProvide
                 : default;
         // A person with a section limit may not see the original, and must not be told that it is out.
         var isUnknown = original.Problem?.Status == StatusCodes.Status403Forbidden;
-        return ReleaseOutcome.Decide(
+        var outcome = ReleaseOutcome.Decide(
             action.GetRelease(article),
             [article.UnpublishAt, article.Expires],
             original.Ok || isUnknown ? (original.Value?.State, original.Value?.ReadArticle()?.Embargo) : null,
             time.GetUtcNow()
         );
+        return await WaitingTranslations.AddAsync(outcome, current.Details, api);
     }
 
     /// <summary>The reason against an action; null if there is none.</summary>
     public async Task<Problem?> FindObstacleAsync(ArticleOverview current, ArticleAction action) =>
         await DecideAsync(current, action) switch
         {
-            { MissedEnd: not null } missed => new(Describe(missed, text), StatusCodes.Status409Conflict),
+            ({ MissedEnd: not null } or { MissedTranslationEnd: not null }) and var missed => new(
+                Describe(missed, text),
+                StatusCodes.Status409Conflict
+            ),
             { IsAheadOfOriginal: true } when !action.MayPrecedeOriginal => new Problem(
                 text["release.ahead"],
                 StatusCodes.Status409Conflict
@@ -46,6 +51,7 @@ internal sealed class ReleaseCheck(IngestionClient api, UiText text, TimeProvide
         outcome switch
         {
             { MissedEnd: { } end } => text["release.missed", text.FormatTime(end)],
+            { MissedTranslationEnd: { } end } => text["release.missedTranslation", text.FormatTime(end)],
             { Time: { } later } => text["release.at", text.FormatTime(later)],
             _ => text["release.now"],
         };

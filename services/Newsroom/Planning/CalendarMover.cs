@@ -59,6 +59,8 @@ internal sealed class CalendarMover(
         var outcome = (await releases.DecideAsync(current, ToAction(move)))!;
         if (outcome.MissedEnd is { } end)
             return new Problem(text["calendar.error.expiry", text.FormatTime(end)]);
+        if (outcome.MissedTranslationEnd is not null)
+            return new Problem(ReleaseCheck.Describe(outcome, text));
         return move with { IsAheadOfOriginal = outcome.IsAheadOfOriginal };
     }
 

@@ -125,7 +125,7 @@ internal static class DeskRoutes
         var report = ChangeEffects.Describe(before, after, edit.Article, edit.IsWhole, time.Now(), edit.MergesPlans);
         var copies = DescribeCopies(records, before.Article, report.Plan is null ? after.Article : edit.Article, time);
         var restrictions = RestrictionRules.Describe(before.Article, after.Article, edit.Article);
-        var release = await ReleaseNotices.ListAsync(before, after, store, time.Now(), cancellation);
+        var release = await ReleaseNotices.ListAsync(before, after, store, editor, time.Now(), cancellation);
         return TypedResults.Ok(
             ToState(after, time.Now()) with
             {

@@ -12,6 +12,7 @@ internal static class ReleaseNotices
         StoredArticle before,
         StoredArticle after,
         IArticleStore store,
+        ArticleEditor editor,
         DateTimeOffset now,
         CancellationToken cancellation
     )
@@ -34,6 +35,10 @@ internal static class ReleaseNotices
                     ("time", $"{end:O}")
                 )
             );
+        var translations = outcome.Time is null ? [] : await editor.ListTranslationsAsync(after.Id, cancellation);
+        var waiting = translations.Where(one => DeskRoutes.ToState(one, now).State == ArticleStates.Embargoed);
+        if (outcome.WithTranslations(waiting.Select(one => one.Article.UnpublishAt)).MissedTranslationEnd is { } missed)
+            notices.Add(new($"A translation's time on the site ends at {missed:u}, before it comes out."));
         if (outcome.IsAheadOfOriginal)
             notices.Add(new("It comes out before its original.") { Code = ChangeNotice.AheadOfOriginal });
         return notices;

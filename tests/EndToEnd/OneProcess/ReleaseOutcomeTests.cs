@@ -48,6 +48,23 @@ public sealed class ReleaseOutcomeTests(FaultySite site) : IClassFixture<FaultyS
         Assert.Equal("afterExpiry", moved["notices.0.code"]);
     }
 
+    [Fact]
+    public async Task No_screen_moves_an_original_past_the_expiry_of_a_translation_that_waits_for_it()
+    {
+        const string Missed = "never get a translation";
+        await PostBothAsync();
+        await translation.SendAsync("PATCH", new { unpublishAt = "2071-05-18T09:00:00Z" });
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+
+        Assert.Contains(Missed, await ActAsync(story, "reschedule", ("time", "2071-05-19T09:00")));
+        Assert.Contains(Missed, await MoveAsync(story, "2071-05-19"));
+        Assert.Contains(Missed, (await draft.PublishAsync(new { time = "2071-05-19T09:00:00Z" })).Text);
+        Assert.StartsWith("2071-05-17", (await story.ReadAsync())["article.embargo"]);
+
+        var moved = await story.SendAsync("PATCH", new { embargo = "2071-05-19T09:00:00Z" });
+        Assert.Contains("translation", moved["notices"]);
+    }
+
     [Theory]
     [InlineData("publish-now")]
     [InlineData("reschedule")]

@@ -89,11 +89,20 @@ internal sealed class DraftChecker(
 
     public static string GetGuid(Draft draft) => $"newsroom-{draft.Id}";
 
-    /// <summary>The check that is shown before publishing, which also looks for a new section.</summary>
+    /// <summary>The check that is shown before publishing, with all that the dialog asks about.</summary>
     public async Task<Result<PublishCheck>> DescribeAsync(Draft draft)
     {
         var check = await CheckAsync(draft);
-        return check.Ok ? check.Value with { NewSection = await siteChecklist.FindNewSectionAsync(draft) } : check;
+        if (!check.Ok)
+            return check;
+        var isOut = check.Value.Current?.State == ArticleStates.Published;
+        var link = isOut ? null : DraftArticle.GetOriginal(DraftArticle.Parse(draft.Article));
+        var original = link is null ? null : (await api.Articles.FindAsync(link.Id)).Value;
+        return check.Value with
+        {
+            NewSection = await siteChecklist.FindNewSectionAsync(draft),
+            HiddenOriginal = original?.State == ArticleStates.Published ? null : original,
+        };
     }
 
     // No list of words can tell an embargo from other instructions, so a person reads them all, once.

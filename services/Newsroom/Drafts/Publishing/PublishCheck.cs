@@ -37,6 +37,9 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>The scheduled change that publishing replaces; null if there is none.</summary>
     internal ListedPlan? Plan { get; init; }
 
+    /// <summary>The original of a translation, while neither is on the site; null for other drafts.</summary>
+    internal ArticleDetails? HiddenOriginal { get; init; }
+
     /// <summary>The section that publishing would create; absent if the site has the draft's.</summary>
     public string? NewSection { get; init; }
 

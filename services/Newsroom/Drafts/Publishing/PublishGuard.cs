@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -35,7 +36,7 @@ internal sealed class PublishGuard(
 
         var kept = order.LiftsEmbargo ? null : check.Time;
         var expires = check.Current?.ReadArticle()?.Expires;
-        // The checklist says how a translation stands to its original.
+        // The dialog asks before a translation overtakes its original, and a program gets a notice.
         var release = ReleaseOutcome.Decide(
             time ?? kept,
             [siteChecklist.ReadExpiry(draft), expires],
@@ -44,6 +45,10 @@ internal sealed class PublishGuard(
         );
         if (release is { Time: not null, MissedEnd: not null })
             return new Problem(text["publish.error.expiry"]);
+        if (time is not null)
+            release = await WaitingTranslations.AddAsync(release, check.Current, api);
+        if (release.MissedTranslationEnd is { } end)
+            return new Problem(text["release.missedTranslation", text.FormatTime(end)]);
         // The draft's text includes that of its scheduled change, which must not come out early by accident.
         // Nor must the translation of an article under embargo.
         if (draft.Origin?.PlanId is not null || check.Current is null)

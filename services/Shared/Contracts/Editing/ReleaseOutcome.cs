@@ -9,6 +9,16 @@ namespace Broadsheet.Contracts;
 /// <param name="IsAheadOfOriginal">Whether it is a translation whose original is not on the site by then.</param>
 public sealed record ReleaseOutcome(DateTimeOffset? Time, DateTimeOffset? MissedEnd, bool IsAheadOfOriginal)
 {
+    /// <summary>The end of a translation that waits for it, if that comes first; readers would never get that.</summary>
+    public DateTimeOffset? MissedTranslationEnd { get; init; }
+
+    /// <summary>Adds the <c>unpublishAt</c> of its translations under embargo, which follow a postponement.</summary>
+    public ReleaseOutcome WithTranslations(IEnumerable<DateTimeOffset?> ends) =>
+        this with
+        {
+            MissedTranslationEnd = ends.Where(end => end <= Time).Min(),
+        };
+
     /// <param name="wanted">The embargo or the time of the change; null or a past time for now.</param>
     /// <param name="ends">The article's <c>unpublishAt</c> and <c>expires</c>.</param>
     /// <param name="original">The original of a translation that is not public; null for other articles.</param>

@@ -20,12 +20,15 @@ export function readAlert(form: HTMLFormElement): Alert | null {
   };
 }
 
-export function restoreAlert(form: HTMLFormElement, alert: Alert | null): void {
-  if (!alert || !readAlert(form)) return;
-  findField(form, 'alerts').checked = !alert.isWithheld;
-  findField(form, 'alertTitle').value = alert.title ?? '';
-  findField(form, 'alertText').value = alert.text ?? '';
-  showAlert(form);
+/** Takes over what the person has changed in an earlier form. The rest may have been changed by a colleague. */
+export function restoreAlert(form: HTMLFormElement, earlier: HTMLFormElement): void {
+  if (!readAlert(earlier) || !readAlert(form)) return;
+  const box = findField(earlier, 'alerts');
+  if (box.checked !== box.defaultChecked) findField(form, 'alerts').checked = box.checked;
+  for (const name of ['alertTitle', 'alertText']) {
+    const { value, defaultValue } = findField(earlier, name);
+    if (value !== defaultValue) findField(form, name).value = value;
+  }
 }
 
 export function showAlert(form: HTMLFormElement): void {

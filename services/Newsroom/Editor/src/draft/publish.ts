@@ -14,6 +14,8 @@ const checkTimeoutMs = 30_000;
 /** The publishing dialog. The server writes its form, see PublishForm.razor. */
 export class PublishDialog {
   private readonly dialog = find<HTMLDialogElement>('#publish');
+  // The form that was shown last, until it is sent. People leave it to fix what the checklist has found.
+  private unsent: HTMLFormElement | undefined;
 
   constructor(
     private readonly session: Session,
@@ -69,6 +71,8 @@ export class PublishDialog {
     // A suggestion must not become the field's default, which stands for a time that the server already has.
     const time = form.querySelector<HTMLInputElement>('[data-suggested]');
     if (time?.dataset['suggested']) time.value = time.dataset['suggested'];
+    if (this.unsent) restoreTexts(form, this.unsent);
+    this.unsent = form;
     showChoice(form);
     find('#publish-title').focus();
     return form;
@@ -82,6 +86,7 @@ export class PublishDialog {
     try {
       if (this.session.start.mayPublish) {
         const report = await request<PublishReport>('POST', `${this.session.path}/publish`, createOrder(form, values));
+        this.unsent = undefined;
         const { articleId, pageId } = report;
         if (report.outcome !== 'pending')
           this.session.update({ ...this.session.draft, articleId, pageId, state: 'Published' });
@@ -99,9 +104,6 @@ export class PublishDialog {
         restoreChoices(shown, values);
         for (const box of listNoteBoxes(shown))
           box.checked = listNoteBoxes(form).find(old => old.value === box.value)?.checked ?? true;
-        restoreSocialChoices(shown, readSocialChoices(form));
-        restoreAlert(shown, readAlert(form));
-        restoreFrontHeadlines(shown, readFrontHeadlines(form));
       }
       showError(shown, error);
     } finally {
@@ -137,10 +139,20 @@ function showChoice(form: HTMLFormElement): void {
     input.required = when === (input.name === 'time' ? 'later' : 'earlier');
     find(`#publish-${input.name}`).hidden = !input.required;
   }
+  showOvertaking(form, when === 'later');
   showFrontHeadlines(form, when !== 'later');
   showAlert(form);
   const button = form.querySelector<HTMLElement>('[data-now]');
   if (button) button.textContent = button.dataset[when === 'later' ? 'later' : 'now'] ?? '';
+}
+
+// A translation needs a confirmation for any time before its original's. Wall times of one zone sort as text.
+function showOvertaking(form: HTMLFormElement, isLater: boolean): void {
+  const notice = form.querySelector<HTMLElement>('#publish-ahead');
+  if (!notice) return;
+  const until = notice.dataset['until'] ?? '';
+  notice.hidden = isLater && until !== '' && find<HTMLInputElement>('[name=time]', form).value >= until;
+  find<HTMLInputElement>('input', notice).required = !notice.hidden;
 }
 
 const listNoteBoxes = (form: HTMLFormElement) => [...form.querySelectorAll<HTMLInputElement>('[name=keptNote]')];
@@ -169,14 +181,27 @@ function createOrder(form: HTMLFormElement, values: FormData) {
 }
 
 function restoreChoices(form: HTMLFormElement, values: FormData): void {
-  for (const name of ['note', 'noteKind', 'when', 'time', 'date', 'newsletter']) {
+  for (const name of ['when', 'time', 'date', 'newsletter']) {
     const control = form.elements.namedItem(name) as HTMLInputElement | null;
     // "Now" was not chosen if it was the only default, and the article may have got an embargo since.
     if (control && values.has(name) && values.get(name) !== 'now' && values.get(name) !== '')
       control.value = values.get(name) as string;
   }
-  for (const box of form.querySelectorAll<HTMLInputElement>('[name=showChanges], [name=isInFooter]'))
+  for (const box of form.querySelectorAll<HTMLInputElement>('[name=isInFooter]'))
     box.checked = values.has(box.name);
-  if (values.get('note')) form.querySelector('details')?.setAttribute('open', '');
   showChoice(form);
+}
+
+// The time is not taken over, because a colleague may have postponed the story since.
+function restoreTexts(form: HTMLFormElement, earlier: HTMLFormElement): void {
+  restoreSocialChoices(form, readSocialChoices(earlier));
+  restoreAlert(form, earlier);
+  restoreFrontHeadlines(form, readFrontHeadlines(earlier));
+  const values = new FormData(earlier);
+  const note = form.querySelector<HTMLDetailsElement>('.publish-note');
+  if (!note || !values.get('note')) return;
+  note.open = true;
+  find<HTMLTextAreaElement>('[name=note]', note).value = values.get('note') as string;
+  find<HTMLSelectElement>('[name=noteKind]', note).value = values.get('noteKind') as string;
+  find<HTMLInputElement>('[name=showChanges]', note).checked = values.has('showChanges');
 }
