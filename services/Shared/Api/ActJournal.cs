@@ -61,15 +61,16 @@ public sealed partial class ActJournal(
     {
         var note = Create(actor, ActPerformed.Interrupted, $"{request.Method} {request.Path.Value}");
         running[note.Id] = true;
+        var isKnown = false;
         try
         {
             await TryAsync(note, () => acts.SetAsync(note, request.HttpContext.RequestAborted));
-            var status = await write();
-            if (!IsUncertain(status) || request.HttpContext.Features.Get<LeftToJob>() is not null)
-                await TryAsync(note, () => acts.RemoveAsync(note.Id, CancellationToken.None));
+            isKnown = !IsUncertain(await write());
         }
         finally
         {
+            if (isKnown || request.HttpContext.Features.Get<LeftToJob>() is not null)
+                await TryAsync(note, () => acts.RemoveAsync(note.Id, CancellationToken.None));
             running.TryRemove(note.Id, out _);
         }
     }
