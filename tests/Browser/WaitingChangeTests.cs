@@ -35,7 +35,7 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
     }
 
     [Fact]
-    public async Task A_note_stays_in_the_dialog_while_the_editor_goes_back_to_the_text()
+    public async Task A_note_in_the_dialog_outlasts_closing_it_and_a_reload_until_it_is_published()
     {
         var story = new TestStory(browser.Site);
         await story.PostAsync();
@@ -50,11 +50,37 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
         await page.Locator("#publish [name=note]").FillAsync("The source was forged.");
 
         await page.Keyboard.PressAsync("Escape");
+        await Expect(page.Locator("#status")).ToHaveTextAsync("On this device");
+        page.Dialog += (_, warning) => warning.AcceptAsync();
+        await page.ReloadAsync();
+        await Expect(page.Locator("#status")).ToHaveTextAsync("On this device");
         await page.Locator("#open-publish").ClickAsync();
 
         await Expect(page.Locator("#publish [name=note]")).ToBeVisibleAsync();
         await Expect(page.Locator("#publish [name=note]")).ToHaveValueAsync("The source was forged.");
         await Expect(page.Locator("#publish [name=noteKind]")).ToHaveValueAsync("Retraction");
+        await page.Locator("#publish .primary").ClickAsync();
+        await Expect(page.Locator("#status")).ToHaveTextAsync("Saved");
+    }
+
+    [Fact]
+    public async Task The_dialog_says_that_a_time_is_past_the_expiry_before_it_is_confirmed()
+    {
+        var story = new TestStory(browser.Site);
+        await story.PostAsync(new { embargo = "2071-01-01T12:00:00Z", unpublishAt = "2071-01-02T12:00:00Z" });
+        await story.ReadAsync();
+        var editor = await NewsroomClient.CreateAsync(browser.Site);
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+        await using var tab = await NewsroomPage.OpenAsync(browser, editor, $"/newsroom/drafts/{draft.Id}");
+        var page = tab.Page;
+        await page.Locator("#open-publish").ClickAsync();
+        await Expect(page.Locator("#publish [name=time]")).ToBeVisibleAsync();
+        await Expect(page.Locator("#publish-missed")).ToBeHiddenAsync();
+
+        await page.Locator("#publish [name=time]").FillAsync("2071-01-03T12:00");
+
+        await Expect(page.Locator("#publish-missed")).ToBeVisibleAsync();
+        await CheckAsync(tab, "publish-missed");
     }
 
     [Fact]

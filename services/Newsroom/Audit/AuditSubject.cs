@@ -33,6 +33,7 @@ internal static class AuditSubject
         return entry.Action switch
         {
             "settings.changed" or "settings.restored" => Translate(", ", "settings.field."),
+            _ when subject is "" && entry.Url is not null => text["draft.untitled"],
             "comment.reject" => Translate(" ", "comments.reason."),
             "comment.threadChanged" => Translate(" ", "comments.mode."),
             _ => headlines.GetValueOrDefault(subject, subject),

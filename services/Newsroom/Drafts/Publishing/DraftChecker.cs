@@ -101,6 +101,7 @@ internal sealed class DraftChecker(
         return check.Value with
         {
             NewSection = await siteChecklist.FindNewSectionAsync(draft),
+            End = new[] { siteChecklist.ReadExpiry(draft), check.Value.Current?.ReadArticle()?.Expires }.Min(),
             HiddenOriginal = original?.State == ArticleStates.Published ? null : original,
         };
     }

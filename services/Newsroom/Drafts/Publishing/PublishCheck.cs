@@ -37,6 +37,9 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>The scheduled change that publishing replaces; null if there is none.</summary>
     internal ListedPlan? Plan { get; init; }
 
+    /// <summary>The end of its time on the site; null if it has none.</summary>
+    internal DateTimeOffset? End { get; init; }
+
     /// <summary>The original of a translation, while neither is on the site; null for other drafts.</summary>
     internal ArticleDetails? HiddenOriginal { get; init; }
 

@@ -7,6 +7,14 @@ interface Alert {
   at: string | null;
 }
 
+interface AlertChanges {
+  alerts?: boolean;
+  alertTitle?: string;
+  alertText?: string;
+}
+
+const wordFields = ['alertTitle', 'alertText'] as const;
+
 /** Reads PublishAlertFields.razor; null if this publication notifies nobody. */
 export function readAlert(form: HTMLFormElement): Alert | null {
   const fields = form.querySelector<HTMLElement>('#publish-alert');
@@ -20,14 +28,24 @@ export function readAlert(form: HTMLFormElement): Alert | null {
   };
 }
 
-/** Takes over what the person has changed in an earlier form. The rest may have been changed by a colleague. */
-export function restoreAlert(form: HTMLFormElement, earlier: HTMLFormElement): void {
-  if (!readAlert(earlier) || !readAlert(form)) return;
-  const box = findField(earlier, 'alerts');
-  if (box.checked !== box.defaultChecked) findField(form, 'alerts').checked = box.checked;
-  for (const name of ['alertTitle', 'alertText']) {
-    const { value, defaultValue } = findField(earlier, name);
-    if (value !== defaultValue) findField(form, name).value = value;
+/** The fields that the person has changed, by name. The others may be changed by a colleague. */
+export function readAlertChanges(form: HTMLFormElement): AlertChanges {
+  if (!readAlert(form)) return {};
+  const box = findField(form, 'alerts');
+  const changes: AlertChanges = box.checked === box.defaultChecked ? {} : { alerts: box.checked };
+  for (const name of wordFields) {
+    const { value, defaultValue } = findField(form, name);
+    if (value !== defaultValue) changes[name] = value;
+  }
+  return changes;
+}
+
+export function restoreAlert(form: HTMLFormElement, changes: AlertChanges): void {
+  if (!readAlert(form)) return;
+  if (changes.alerts !== undefined) findField(form, 'alerts').checked = changes.alerts;
+  for (const name of wordFields) {
+    const field = findField(form, name);
+    field.value = changes[name] ?? field.value;
   }
 }
 

@@ -2,25 +2,26 @@ import { find, h } from '../page/dom';
 import { request, RequestError } from '../page/request';
 import { t } from '../page/text';
 import { focusTarget, isPending, waitForPending } from '../text';
-import { readAlert, restoreAlert, showAlert } from './alert';
-import { readFrontHeadlines, restoreFrontHeadlines, showFrontHeadlines } from './fronts';
+import { readAlert, showAlert } from './alert';
+import { DialogTexts, readNote } from './dialogTexts';
+import { readFrontHeadlines, showFrontHeadlines } from './fronts';
 import type { Panel } from './panel';
 import { type PublishReport, showReceipts } from './receipts';
 import { attempt, describe, notify, type Session } from './session';
-import { readSocialChoices, restoreSocialChoices } from './social';
+import { readSocialChoices } from './social';
 
 const checkTimeoutMs = 30_000;
 
 /** The publishing dialog. The server writes its form, see PublishForm.razor. */
 export class PublishDialog {
   private readonly dialog = find<HTMLDialogElement>('#publish');
-  // The form that was shown last, until it is sent. People leave it to fix what the checklist has found.
-  private unsent: HTMLFormElement | undefined;
+  private readonly texts: DialogTexts;
 
   constructor(
     private readonly session: Session,
     private readonly panel: Panel,
   ) {
+    this.texts = new DialogTexts(session.outbox);
     find('#open-publish').onclick = () => this.open();
     this.dialog.onclick = ({ target }) => {
       const button = (target as Element).closest<HTMLElement>('[data-close], [data-target]');
@@ -63,7 +64,10 @@ export class PublishDialog {
     this.dialog.innerHTML = await response.text();
     const form = find<HTMLFormElement>('form', this.dialog);
     form.onchange = () => showChoice(form);
-    form.oninput = () => form.querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
+    form.oninput = () => {
+      form.querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
+      this.texts.keep(form);
+    };
     form.onsubmit = event => {
       event.preventDefault();
       void this.submit(form);
@@ -71,8 +75,7 @@ export class PublishDialog {
     // A suggestion must not become the field's default, which stands for a time that the server already has.
     const time = form.querySelector<HTMLInputElement>('[data-suggested]');
     if (time?.dataset['suggested']) time.value = time.dataset['suggested'];
-    if (this.unsent) restoreTexts(form, this.unsent);
-    this.unsent = form;
+    this.texts.restore(form);
     showChoice(form);
     find('#publish-title').focus();
     return form;
@@ -86,7 +89,7 @@ export class PublishDialog {
     try {
       if (this.session.start.mayPublish) {
         const report = await request<PublishReport>('POST', `${this.session.path}/publish`, createOrder(form, values));
-        this.unsent = undefined;
+        this.texts.clear();
         const { articleId, pageId } = report;
         if (report.outcome !== 'pending')
           this.session.update({ ...this.session.draft, articleId, pageId, state: 'Published' });
@@ -140,6 +143,7 @@ function showChoice(form: HTMLFormElement): void {
     find(`#publish-${input.name}`).hidden = !input.required;
   }
   showOvertaking(form, when === 'later');
+  showMissedEnd(form, when === 'later');
   showFrontHeadlines(form, when !== 'later');
   showAlert(form);
   const button = form.querySelector<HTMLElement>('[data-now]');
@@ -155,6 +159,12 @@ function showOvertaking(form: HTMLFormElement, isLater: boolean): void {
   find<HTMLInputElement>('input', notice).required = !notice.hidden;
 }
 
+function showMissedEnd(form: HTMLFormElement, isLater: boolean): void {
+  const notice = form.querySelector<HTMLElement>('#publish-missed');
+  if (!notice) return;
+  notice.hidden = !isLater || find<HTMLInputElement>('[name=time]', form).value < (notice.dataset['from'] ?? '');
+}
+
 const listNoteBoxes = (form: HTMLFormElement) => [...form.querySelectorAll<HTMLInputElement>('[name=keptNote]')];
 
 function createOrder(form: HTMLFormElement, values: FormData) {
@@ -164,7 +174,6 @@ function createOrder(form: HTMLFormElement, values: FormData) {
   // Only a static page has no time.
   if (!time) return { ...confirmed, isInFooter: values.has('isInFooter') };
   const isLater = values.get('when') === 'later';
-  const text = (values.get('note') as string | null)?.trim();
   return {
     ...confirmed,
     firstPublished: values.get('when') === 'earlier' ? values.get('date') : null,
@@ -176,7 +185,7 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     social: readSocialChoices(form),
     frontHeadlines: readFrontHeadlines(form),
     removedNotes: listNoteBoxes(form).flatMap(box => (box.checked ? [] : [box.value])),
-    note: text ? { kind: values.get('noteKind'), text, showChanges: values.has('showChanges') } : null,
+    note: readNote(form),
   };
 }
 
@@ -190,18 +199,4 @@ function restoreChoices(form: HTMLFormElement, values: FormData): void {
   for (const box of form.querySelectorAll<HTMLInputElement>('[name=isInFooter]'))
     box.checked = values.has(box.name);
   showChoice(form);
-}
-
-// The time is not taken over, because a colleague may have postponed the story since.
-function restoreTexts(form: HTMLFormElement, earlier: HTMLFormElement): void {
-  restoreSocialChoices(form, readSocialChoices(earlier));
-  restoreAlert(form, earlier);
-  restoreFrontHeadlines(form, readFrontHeadlines(earlier));
-  const values = new FormData(earlier);
-  const note = form.querySelector<HTMLDetailsElement>('.publish-note');
-  if (!note || !values.get('note')) return;
-  note.open = true;
-  find<HTMLTextAreaElement>('[name=note]', note).value = values.get('note') as string;
-  find<HTMLSelectElement>('[name=noteKind]', note).value = values.get('noteKind') as string;
-  find<HTMLInputElement>('[name=showChanges]', note).checked = values.has('showChanges');
 }
