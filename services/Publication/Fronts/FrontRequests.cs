@@ -74,13 +74,17 @@ internal sealed class FrontRequests(
             return front.Problem.ToHttpResult();
         var sections = RequestActor.GetSections(context.Request);
         var slot = await checker.CheckHeadlineAsync(sent.Value!, sections, context.RequestAborted);
-        return slot.Ok
-            ? await StoreAsync(
-                front,
-                known => known.ReplaceHeadline(slot.Value, sent.Value!.Replaces!, time.Now()),
-                context
-            )
-            : slot.Problem.ToHttpResult();
+        if (!slot.Ok)
+            return slot.Problem.ToHttpResult();
+        // Without a condition, the stories of one front may be published at the same moment.
+        var changed = await store.ChangeAsync(
+            front.Value.Id,
+            isConditional ? front.Value.Version : null,
+            RequestActor.GetName(context.Request),
+            known => known.ReplaceHeadline(slot.Value, sent.Value!.Replaces!, time.Now()),
+            context.RequestAborted
+        );
+        return await RespondAsync(changed, context);
     }
 
     public async Task<IResult> UndoDraftAsync(string id, HttpContext context) =>

@@ -27,10 +27,10 @@ internal sealed class FrontStore(
     public async Task<FrontDocument> ReadAsync(string id, CancellationToken cancellation) =>
         await documents.FindAsync(id, cancellation) is { } known ? await PublishAsync(known) : new(id);
 
-    /// <summary>Changes a front if it still has a version; else the status is 412.</summary>
+    /// <summary>Changes a front. If a version is given and the front has another, the status is 412.</summary>
     public async Task<Result<FrontDocument>> ChangeAsync(
         string id,
-        int version,
+        int? version,
         string by,
         Func<FrontDocument, Result<FrontDocument>> change,
         CancellationToken cancellation
@@ -42,13 +42,13 @@ internal sealed class FrontStore(
             known =>
             {
                 var front = known ?? new(id);
-                var next = front.Version == version ? change(front) : DescribeConflict(front);
+                var next = version is null || front.Version == version ? change(front) : DescribeConflict(front);
                 problem = next.Problem;
                 return !next.Ok || ReferenceEquals(next.Value, front)
                     ? known
                     : next.Value with
                     {
-                        Version = version + 1,
+                        Version = front.Version + 1,
                         ChangedBy = by,
                         CaughtUp = front.HasPictures() ? front.CaughtUp : time.Now(),
                     };
