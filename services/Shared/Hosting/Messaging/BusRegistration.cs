@@ -257,6 +257,9 @@ public static class BusRegistration
             {
                 rabbit.Host(broker, "broadsheet-publisher", host => host.Heartbeat(Heartbeat));
                 rabbit.ConfigureJsonSerializerOptions(WithoutIndentation);
+                // MassTransit does this only for the buses that it creates itself.
+                foreach (var observer in services.GetServices<IPublishObserver>())
+                    rabbit.ConnectPublishObserver(observer);
             })
         );
     }
