@@ -65,6 +65,8 @@ public sealed partial class ActJournal(
         try
         {
             await TryAsync(note, () => acts.SetAsync(note, request.HttpContext.RequestAborted));
+            // The server ends a request that waits for a database that is away.
+            request.HttpContext.RequestAborted.ThrowIfCancellationRequested();
             isKnown = !IsUncertain(await write());
         }
         finally
