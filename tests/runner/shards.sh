@@ -31,6 +31,7 @@ list_kinds() {
     list_kind 180 unit -trait duration=long
     list_kind 180 stores -trait duration=long
   fi
+  list_kind 300 endtoend -class '*.EveryHangUpTests'
   list_kind 5 endtoend -trait level=all
   list_kind 0.8 endtoend
   list_kind 5.5 browser
