@@ -16,7 +16,9 @@ public static class HangUp
         }
         finally
         {
-            context.RequestAborted = aborted;
+            // The server's cancellation may not have reached the first token yet, and would then pass for a failure.
+            if (!context.RequestAborted.IsCancellationRequested)
+                context.RequestAborted = aborted;
         }
     }
 

@@ -50,7 +50,7 @@ internal sealed class StoreOutageFilter(MongoMonitor monitor, DatabaseRequests? 
             await next(context);
             // The framework's handler of exceptions (499) and the proxy (400) take the cancellation for the client's.
             isCancelled =
-                cancellation.IsCancellationRequested
+                away.IsCancellationRequested
                 && context.Response
                     is { StatusCode: StatusCodes.Status499ClientClosedRequest }
                         or { StatusCode: >= 400, HasStarted: false };
