@@ -83,7 +83,7 @@ public sealed partial class ActJournal(
         var done = Create(actor, action, subject);
         await TryAsync(done, () => acts.SetAsync(done, CancellationToken.None));
         using var timeout = new CancellationTokenSource(PublishTimeout, time);
-        await TryAsync(done, () => bus.PublishCancellableAsync(done.Act, timeout.Token));
+        await TryAsync(done, () => bus.PublishCancellableAsync(done.ToEvent(), timeout.Token));
     }
 
     /// <inheritdoc />
@@ -96,7 +96,7 @@ public sealed partial class ActJournal(
         var due = await acts.ListAsync(new(OpenAct.ByDue.AtMost(time.Now())), stopping);
         foreach (var open in due.Where(open => !running.ContainsKey(open.Id)))
         {
-            await bus.PublishCancellableAsync(open.Act, stopping);
+            await bus.PublishCancellableAsync(open.ToEvent(), stopping);
             await acts.RemoveAsync(open.Id, stopping);
         }
     }
@@ -107,17 +107,7 @@ public sealed partial class ActJournal(
     private OpenAct Create(ActSender actor, string action, string? subject)
     {
         var now = time.Now();
-        var act = new ActPerformed
-        {
-            Id = Guid.CreateVersion7(now),
-            Action = action,
-            SubjectId = subject,
-            KeyId = actor.KeyId,
-            ActorId = actor.ActorId,
-            By = actor.Name,
-            PerformedAt = now,
-        };
-        return new(act.Id.ToString("N"), act, now + Lease);
+        return new(Guid.CreateVersion7(now).ToString("N"), actor, action, subject, now, now + Lease);
     }
 
     private async Task TryAsync(OpenAct open, Func<Task> step)
@@ -128,7 +118,7 @@ public sealed partial class ActJournal(
         }
         catch (Exception exception)
         {
-            Log.Failed(logger, open.Id, open.Act.Action, exception.Message);
+            Log.Failed(logger, open.Id, open.Action, exception.Message);
         }
     }
 

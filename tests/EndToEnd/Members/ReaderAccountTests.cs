@@ -186,6 +186,8 @@ public sealed class ReaderAccountTests(MemberSite site) : MemberTestBase(site)
         Assert.Equal(200, await PostAsync(reader, Me + "/erase"));
         Assert.Equal("", await phone.ReadLevelsAsync());
         Assert.Empty(Collections.FindWord(Site.Data, reader.Email));
+        // The grant's audit entry is kept for a second delivery.
+        await Site.AdvanceAsync(TimeSpan.FromMinutes(1));
         Assert.Equal(["audit", "erasedPeople", "members"], Collections.FindWord(Site.Data, id).Order());
         Assert.Equal(Free, await (await SignInAsync(reader.Email)).ReadLevelsAsync());
     }
