@@ -8,12 +8,29 @@ namespace Broadsheet.Hosting.Messaging;
 /// connection that publishes, acknowledgements included, so consumers need one of their own
 /// (https://www.rabbitmq.com/docs/alarms).
 /// </summary>
-internal sealed class PublishingBus(IBusControl bus) : IHostedService
+internal sealed class PublishingBus(IBusControl bus) : IHostedService, IDisposable
 {
+    private readonly CancellationTokenSource stopping = new();
+    private Task started = Task.CompletedTask;
+
     public IBus Bus => bus;
 
-    // It has no queue, so it connects with its first message.
-    public Task StartAsync(CancellationToken cancellationToken) => bus.StartAsync(cancellationToken);
+    // The bus is started only once the broker answers, and the process must serve without it.
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        started = bus.StartAsync(stopping.Token);
+        return Task.CompletedTask;
+    }
 
-    public Task StopAsync(CancellationToken cancellationToken) => bus.StopAsync(cancellationToken);
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        // A start that is cancelled stops the bus itself.
+        if (!started.IsCompleted)
+            await stopping.CancelAsync();
+        await started.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (started.IsCompletedSuccessfully)
+            await bus.StopAsync(cancellationToken);
+    }
+
+    public void Dispose() => stopping.Dispose();
 }
