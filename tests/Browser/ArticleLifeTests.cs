@@ -260,12 +260,9 @@ public sealed class ArticleLifeTests(BrowserFixture browser) : IClassFixture<Bro
     {
         await control.WaitForAsync();
         await page.WaitUntilLoadedAsync();
-        var element = await control.ElementHandleAsync();
-        for (
-            var presses = 0;
-            !await element.EvaluateAsync<bool>("control => control === document.activeElement");
-            presses++
-        )
+        // The control is looked up each time, because a list that is drawn again replaces its elements.
+        const string HasFocus = "control => control === document.activeElement";
+        for (var presses = 0; !await control.EvaluateAsync<bool>(HasFocus); presses++)
         {
             Assert.True(presses < 80, $"{key} does not reach {control}.");
             await page.Keyboard.PressAsync(key);

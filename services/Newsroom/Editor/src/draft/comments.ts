@@ -110,7 +110,9 @@ export class Comments {
       .filter(({ id }) => !stored.some(one => one.id === id))
       .map(one => ({ ...one, author: '', time: '', isResolved: false }));
     const comments: Comment[] = [...stored, ...unsent];
-    const next = JSON.stringify([comments, this.people]);
+    // Drawing the list again would swallow a click that has begun, so only the people whom it names count.
+    const named = this.people.filter(({ id }) => comments.some(({ waitsFor }) => waitsFor?.includes(id)));
+    const next = JSON.stringify([comments, named]);
     if (this.shown === next) return;
     this.shown = next;
     const threads = comments.filter(({ parent }) => !parent).reverse();
