@@ -35,6 +35,26 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
     }
 
     [Fact]
+    public async Task The_dialog_says_that_a_stopped_change_is_no_longer_scheduled()
+    {
+        var story = new TestStory(browser.Site);
+        await story.PostAsync();
+        await story.ReadAsync();
+        var editor = await NewsroomClient.CreateAsync(browser.Site);
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+        await draft.SetAsync("headline", "Edited");
+        await draft.PublishAsync(new { time = "2071-01-01T00:00:00Z" });
+        await story.SendAsync("PATCH", new { headline = "A colleague’s headline" });
+        await story.WaitForPageAsync("A colleague’s headline");
+        await using var tab = await NewsroomPage.OpenAsync(browser, editor, $"/newsroom/drafts/{draft.Id}");
+
+        await tab.Page.Locator("#open-publish").ClickAsync();
+
+        await Expect(tab.Page.Locator("#publish")).ToContainTextAsync("was scheduled, but that has been stopped");
+        await CheckAsync(tab, "publish-stopped");
+    }
+
+    [Fact]
     public async Task A_note_in_the_dialog_outlasts_closing_it_and_a_reload_until_it_is_published()
     {
         var story = new TestStory(browser.Site);

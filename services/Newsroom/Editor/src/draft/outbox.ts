@@ -83,8 +83,7 @@ export class Outbox {
   }
 
   /** Keeps values as a comment, because a colleague's were stored first. */
-  rescueFields(lost: [name: string, value: unknown][]): void {
-    const lines = lost.map(([name, value]) => describeField(name, value));
+  rescueFields(lines: string[]): void {
     this.rescue(lines.join('\n'), t('draft.fieldsRescuedQuote'), t('draft.fieldsRescued'));
   }
 
@@ -133,7 +132,7 @@ export class Outbox {
       if (edit.value === stored) this.dropEdit(name);
       else if (edit.replaces.includes(stored)) await this.sendEdit(name, edit);
       else {
-        this.rescueFields([[name, edit.value]]);
+        this.rescueFields([describeField(name, edit.value)]);
         this.dropEdit(name);
       }
     }

@@ -4,6 +4,8 @@ import { EditorState, type Transaction } from 'prosemirror-state';
 import { Mapping, Step, Transform } from 'prosemirror-transform';
 import type { EditorView } from 'prosemirror-view';
 import { type Article, parseArticle, schema, serializeArticle } from '../text';
+import { type BlockEdit, describeAttribute, describeAttributes, listBlockEdits } from './blockEdits';
+import { describeField } from './fields';
 import type { JournalBase, JournalEntry } from './journal';
 import { isSame, mergeField } from './merge';
 import { createId, type DraftText } from './model';
@@ -78,11 +80,13 @@ export class Replica {
   receive(saves: Save[]): void {
     const mine = this.view.state.doc.attrs;
     let base = this.confirmed.doc.attrs;
+    const blockEdits = saves.length > 0 ? listBlockEdits(this.confirmed.doc, this.listUnsent()) : [];
     try {
       for (const save of saves) base = this.receiveSave(save) ?? base;
     } finally {
       // Once for all saves, because a value through which a colleague only passed is no conflict.
       this.mergeFields(base, mine);
+      if (blockEdits.length > 0) this.mergeBlocks(blockEdits);
     }
   }
 
@@ -111,14 +115,27 @@ export class Replica {
   // A step sets a whole field, so an unsent one would undo what colleagues have done to that field.
   private mergeFields(base: Attrs, mine: Attrs): void {
     const transaction = this.view.state.tr.setMeta('addToHistory', false);
-    const lost: [string, unknown][] = [];
+    const lost: string[] = [];
     for (const [name, theirs] of Object.entries(this.confirmed.doc.attrs)) {
       const { value, isLost } = mergeField(name, base[name], mine[name], theirs);
-      if (isLost) lost.push([name, mine[name]]);
+      if (isLost) lost.push(describeField(name, mine[name]));
       if (!isSame(value, transaction.doc.attrs[name])) transaction.setDocAttribute(name, value);
     }
     this.outbox.rescueFields(lost);
     if (transaction.docChanged) this.view.dispatch(transaction);
+  }
+
+  // As with fields, a step that would overwrite a value which this person has not seen gives way to it.
+  private mergeBlocks(before: BlockEdit[]): void {
+    const seen = new Map(before.map(({ id, name, replaced }) => [id + name, replaced]));
+    const lost = listBlockEdits(this.confirmed.doc, this.listUnsent()).filter(
+      ({ id, name, replaced, value }) => replaced !== value && !isSame(replaced, seen.get(id + name)),
+    );
+    if (lost.length === 0) return;
+    const transaction = this.view.state.tr.setMeta('addToHistory', false);
+    for (const { position, name, replaced } of lost) transaction.setNodeAttribute(position, name, replaced);
+    this.outbox.rescueFields(lost.map(({ name, value }) => describeAttribute(name, value)));
+    this.view.dispatch(transaction);
   }
 
   /** Continues the work of another tab. This tab must have no unsent steps. */
@@ -186,6 +203,6 @@ export class Replica {
   }
 
   private rescue(steps: Step[]): void {
-    this.outbox.rescueWords(readInsertedText(steps));
+    this.outbox.rescueWords([readInsertedText(steps), ...describeAttributes(steps)].join('\n').trim());
   }
 }
