@@ -55,7 +55,7 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
     }
 
     [Fact]
-    public async Task A_note_in_the_dialog_outlasts_closing_it_and_a_reload_until_it_is_published()
+    public async Task A_note_and_its_time_outlast_closing_the_dialog_and_a_reload_until_they_are_sent()
     {
         var story = new TestStory(browser.Site);
         await story.PostAsync();
@@ -68,6 +68,8 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
         await page.Locator(".publish-note summary").ClickAsync();
         await page.Locator("#publish [name=noteKind]").SelectOptionAsync("Retraction");
         await page.Locator("#publish [name=note]").FillAsync("The source was forged.");
+        await page.Locator("#publish [name=when][value=later]").CheckAsync();
+        await page.Locator("#publish [name=time]").FillAsync("2071-01-12T09:00");
 
         await page.Keyboard.PressAsync("Escape");
         await Expect(page.Locator("#status")).ToHaveTextAsync("On this device");
@@ -79,8 +81,30 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
         await Expect(page.Locator("#publish [name=note]")).ToBeVisibleAsync();
         await Expect(page.Locator("#publish [name=note]")).ToHaveValueAsync("The source was forged.");
         await Expect(page.Locator("#publish [name=noteKind]")).ToHaveValueAsync("Retraction");
+        await Expect(page.Locator("#publish [name=when][value=later]")).ToBeCheckedAsync();
+        await Expect(page.Locator("#publish [name=time]")).ToHaveValueAsync("2071-01-12T09:00");
         await page.Locator("#publish .primary").ClickAsync();
         await Expect(page.Locator("#status")).ToHaveTextAsync("Saved");
+    }
+
+    [Fact]
+    public async Task A_colleague_who_only_opens_the_dialog_does_not_outdate_this_one()
+    {
+        await using var ada = await OpenDraft.CreateAsync(browser, "<p>Text</p>");
+        await using var ben = await OpenDraft.OpenAsync(
+            browser,
+            await NewsroomClient.CreateAsync(browser.Site),
+            ada.Id
+        );
+        foreach (var page in new[] { ada.Page, ben.Page })
+        {
+            await page.Locator("#open-publish").ClickAsync();
+            await page.Locator("#publish form").WaitForAsync();
+        }
+
+        await ada.Page.Locator("#publish .primary").ClickAsync();
+
+        await Expect(ada.Page.Locator("#publish-title")).ToHaveTextAsync("Published");
     }
 
     [Fact]
@@ -101,6 +125,41 @@ public sealed class WaitingChangeTests(BrowserFixture browser) : IClassFixture<B
 
         await Expect(page.Locator("#publish-missed")).ToBeVisibleAsync();
         await CheckAsync(tab, "publish-missed");
+    }
+
+    [Fact]
+    public async Task The_dialog_and_the_translations_page_say_when_a_time_is_past_the_translations_expiry()
+    {
+        var story = new TestStory(browser.Site);
+        await story.PostAsync(new { embargo = "2071-01-01T12:00:00Z" });
+        await story.ReadAsync();
+        var translation = new TestStory(browser.Site);
+        var translationOf = new { id = story.Id, version = 1 };
+        await translation.PostAsync(
+            new
+            {
+                language = "fr",
+                translationOf,
+                unpublishAt = "2071-01-02T12:00:00Z",
+            }
+        );
+        await translation.ReadAsync();
+        var editor = await NewsroomClient.CreateAsync(browser.Site);
+        var draft = await EditedDraft.CreateAsync(editor, new { articleId = story.Id });
+        await using var tab = await NewsroomPage.OpenAsync(browser, editor, $"/newsroom/drafts/{draft.Id}");
+        var notice = tab.Page.GetByText("Readers would never get a translation");
+        await tab.Page.Locator("#open-publish").ClickAsync();
+        await Expect(tab.Page.Locator("#publish [name=time]")).ToBeVisibleAsync();
+        await Expect(notice).ToBeHiddenAsync();
+
+        await tab.Page.Locator("#publish [name=time]").FillAsync("2071-01-03T12:00");
+
+        await Expect(notice).ToBeVisibleAsync();
+        await CheckAsync(tab, "publish-missed-translation");
+        await story.SendAsync("PATCH", new { embargo = "2071-01-03T12:00:00Z" });
+        await browser.Site.ExpectAsync("the warning", async () =>
+            (await editor.GetPageAsync("/newsroom/articles/" + translation.Id)).Contains("Readers would never get it")
+        );
     }
 
     [Fact]

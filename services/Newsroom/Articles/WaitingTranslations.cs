@@ -14,13 +14,16 @@ internal static class WaitingTranslations
         ReleaseOutcome outcome,
         ArticleDetails? article,
         IngestionClient api
-    )
+    ) => outcome.Time is null ? outcome : outcome.WithTranslations([await FindFirstEndAsync(article, api)]);
+
+    /// <summary>The earliest end of their time on the site; null if none has one, or the article is public.</summary>
+    public static async Task<DateTimeOffset?> FindFirstEndAsync(ArticleDetails? article, IngestionClient api)
     {
-        if (outcome.Time is null || article is null or { State: ArticleStates.Published })
-            return outcome;
+        if (article is null or { State: ArticleStates.Published })
+            return null;
         var query = new ArticleListQuery(MaxTranslations) { TranslationOf = article.Id };
         var listed = await api.Articles.ListAsync(query).RequireAsync();
         var waiting = listed.Articles.Where(translation => translation.State == ArticleStates.Embargoed);
-        return outcome.WithTranslations(waiting.Select(translation => translation.UnpublishAt));
+        return waiting.Min(translation => translation.UnpublishAt);
     }
 }

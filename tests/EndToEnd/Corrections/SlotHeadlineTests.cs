@@ -112,7 +112,7 @@ public sealed class SlotHeadlineTests(OneProcessSite site) : IClassFixture<OnePr
     {
         var published = await ApiCall.SendAsync(site, $"POST {await OpenDraftAsync("Quist wins")}/publish", new { });
 
-        Assert.StartsWith($"/{front.Section} now shows the article’s headline", published["notice"]);
+        Assert.StartsWith($"With this change, /{front.Section} shows the article’s headline", published["notice"]);
     }
 
     private async Task<string> OpenDraftAsync(string headline)

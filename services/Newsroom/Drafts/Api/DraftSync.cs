@@ -19,6 +19,7 @@ internal sealed class DraftSync(
 )
 {
     private const int MaxTab = 64;
+    private const string NoSteps = "[]";
 
     // An idle editor asks every few seconds. Writing each time would keep the disk busy.
     private static readonly TimeSpan PresenceRenewal = TimeSpan.FromSeconds(5);
@@ -34,12 +35,16 @@ internal sealed class DraftSync(
         if (request.Save is { } save && found.Value?.Version == request.Version)
         {
             var json = DraftArticle.Serialize(save.Article);
-            var saved = await store.AppendAsync(
-                found.Value,
-                save.Steps,
-                draft => DraftRules.Edit(draft, json, actor, time.Now()) with { Document = save.Document },
-                cancellation
-            );
+            // A new version of the same text would outdate the publishing dialog that a colleague has open.
+            var isUnchanged = save.Steps == NoSteps && json == found.Value.Article;
+            var saved = isUnchanged
+                ? found
+                : await store.AppendAsync(
+                    found.Value,
+                    save.Steps,
+                    draft => DraftRules.Edit(draft, json, actor, time.Now()) with { Document = save.Document },
+                    cancellation
+                );
             isSaved = saved.Ok;
             found = isSaved ? saved : await store.FindAsync(id, cancellation);
         }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Site;
 using Microsoft.Extensions.Options;
@@ -102,6 +103,7 @@ internal sealed class DraftChecker(
         {
             NewSection = await siteChecklist.FindNewSectionAsync(draft),
             End = new[] { siteChecklist.ReadExpiry(draft), check.Value.Current?.ReadArticle()?.Expires }.Min(),
+            TranslationEnd = await WaitingTranslations.FindFirstEndAsync(check.Value.Current, api),
             HiddenOriginal = original?.State == ArticleStates.Published ? null : original,
         };
     }

@@ -40,6 +40,9 @@ public sealed record PublishCheck(int Version, IReadOnlyList<ChecklistItem> Chec
     /// <summary>The end of its time on the site; null if it has none.</summary>
     internal DateTimeOffset? End { get; init; }
 
+    /// <summary>The first end of a translation that waits for it; null if none has one.</summary>
+    internal DateTimeOffset? TranslationEnd { get; init; }
+
     /// <summary>The original of a translation, while neither is on the site; null for other drafts.</summary>
     internal ArticleDetails? HiddenOriginal { get; init; }
 

@@ -6,10 +6,7 @@ import { readSocialChoices, restoreSocialChoices } from './social';
 
 type Texts = ReturnType<typeof readTexts>;
 
-/**
- * Keeps what was entered in the publishing dialog until it is sent, because people leave the dialog to fix the text.
- * The time is not kept: a colleague may have postponed the story since.
- */
+/** Keeps what was entered in the publishing dialog until it is sent, because people leave it to fix the text. */
 export class DialogTexts {
   // The journal keeps the text of controls, and the dialog's own are replaced whenever it opens.
   private readonly control = h('input', { name: 'publishing' });
@@ -30,7 +27,9 @@ export class DialogTexts {
 
   restore(form: HTMLFormElement): void {
     if (!this.texts) return;
-    const { note, social, alert, fronts } = this.texts;
+    const { note, social, alert, fronts, choices, storedTime } = this.texts;
+    // If a colleague has moved the story since, their time shows.
+    if (storedTime === readStoredTime(form)) writeChoices(form, choices);
     restoreSocialChoices(form, social);
     restoreAlert(form, alert);
     restoreFrontHeadlines(form, fronts);
@@ -56,12 +55,33 @@ export function readNote(form: HTMLFormElement) {
   return text ? { kind: values.get('noteKind') as string, text, showChanges: values.has('showChanges') } : null;
 }
 
+/** The time and the newsletter. "Now" is left out: it may be only the default, and an embargo can have come since. */
+export function readChoices(values: FormData): [name: string, value: string][] {
+  return ['when', 'time', 'date', 'newsletter'].flatMap(name => {
+    const value = values.get(name) as string | null;
+    return value && (name !== 'when' || value !== 'now') ? [[name, value]] : [];
+  });
+}
+
+export function writeChoices(form: HTMLFormElement, choices: [name: string, value: string][]): void {
+  for (const [name, value] of choices) {
+    const control = form.elements.namedItem(name) as HTMLInputElement | null;
+    if (control) control.value = value;
+  }
+}
+
+function readStoredTime(form: HTMLFormElement): string {
+  return form.querySelector<HTMLInputElement>('[name=time]')?.defaultValue ?? '';
+}
+
 function readTexts(form: HTMLFormElement) {
   return {
     note: readNote(form),
     social: readSocialChoices(form),
     alert: readAlertChanges(form),
     fronts: readFrontHeadlines(form),
+    choices: readChoices(new FormData(form)),
+    storedTime: readStoredTime(form),
   };
 }
 

@@ -6,11 +6,11 @@ interface FrontHeadline {
   headline: string | null;
 }
 
-/** Reads PublishFrontFields.razor. A front whose fields are hidden or untouched is left out. */
+/** Reads PublishFrontFields.razor. A front whose fields are untouched is left out. */
 export function readFrontHeadlines(form: HTMLFormElement): FrontHeadline[] {
   return listFronts(form).flatMap(fields => {
     const headline = findHeadline(fields).value.trim();
-    if (fields.hidden || (headline === '' && !findKept(fields).checked)) return [];
+    if (headline === '' && !findKept(fields).checked) return [];
     const { front, replaces } = fields.dataset;
     return [{ front, replaces, headline: headline === '' ? null : headline }];
   });

@@ -3,7 +3,7 @@ import { request, RequestError } from '../page/request';
 import { t } from '../page/text';
 import { focusTarget, isPending, waitForPending } from '../text';
 import { readAlert, showAlert } from './alert';
-import { DialogTexts, readNote } from './dialogTexts';
+import { DialogTexts, readChoices, readNote, writeChoices } from './dialogTexts';
 import { readFrontHeadlines, showFrontHeadlines } from './fronts';
 import type { Panel } from './panel';
 import { type PublishReport, showReceipts } from './receipts';
@@ -66,6 +66,7 @@ export class PublishDialog {
     form.onchange = () => showChoice(form);
     form.oninput = () => {
       form.querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
+      find('[role=alert]', form).hidden = true;
       this.texts.keep(form);
     };
     form.onsubmit = event => {
@@ -160,9 +161,8 @@ function showOvertaking(form: HTMLFormElement, isLater: boolean): void {
 }
 
 function showMissedEnd(form: HTMLFormElement, isLater: boolean): void {
-  const notice = form.querySelector<HTMLElement>('#publish-missed');
-  if (!notice) return;
-  notice.hidden = !isLater || find<HTMLInputElement>('[name=time]', form).value < (notice.dataset['from'] ?? '');
+  for (const notice of form.querySelectorAll<HTMLElement>('[data-from]'))
+    notice.hidden = !isLater || find<HTMLInputElement>('[name=time]', form).value < (notice.dataset['from'] ?? '');
 }
 
 const listNoteBoxes = (form: HTMLFormElement) => [...form.querySelectorAll<HTMLInputElement>('[name=keptNote]')];
@@ -183,19 +183,14 @@ function createOrder(form: HTMLFormElement, values: FormData) {
     newsletter: values.get('newsletter') === '' ? null : values.get('newsletter'),
     alert: readAlert(form),
     social: readSocialChoices(form),
-    frontHeadlines: readFrontHeadlines(form),
+    frontHeadlines: isLater ? [] : readFrontHeadlines(form),
     removedNotes: listNoteBoxes(form).flatMap(box => (box.checked ? [] : [box.value])),
     note: readNote(form),
   };
 }
 
 function restoreChoices(form: HTMLFormElement, values: FormData): void {
-  for (const name of ['when', 'time', 'date', 'newsletter']) {
-    const control = form.elements.namedItem(name) as HTMLInputElement | null;
-    // "Now" was not chosen if it was the only default, and the article may have got an embargo since.
-    if (control && values.has(name) && values.get(name) !== 'now' && values.get(name) !== '')
-      control.value = values.get(name) as string;
-  }
+  writeChoices(form, readChoices(values));
   for (const box of form.querySelectorAll<HTMLInputElement>('[name=isInFooter]'))
     box.checked = values.has(box.name);
   showChoice(form);
