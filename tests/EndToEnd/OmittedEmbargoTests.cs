@@ -51,6 +51,36 @@ public abstract class OmittedEmbargoTests(TestSite site)
     }
 
     [Fact]
+    public async Task The_same_text_under_another_id_of_its_source_keeps_the_embargo_and_offers_the_release()
+    {
+        await Story.SendWireAsync(new { embargoed = End });
+        await Story.ReadAsync();
+        var repeat = new TestStory(site);
+
+        await repeat.SendWireAsync(new { body_html = Story.Body });
+
+        var read = await repeat.ReadAsync();
+        Assert.Equal(("embargoed", "1"), (read["state"], read["proposals"]));
+        Assert.Equal(End, DateTimeOffset.Parse(read["article.embargo"]!));
+        await repeat.SendAsync("POST /proposals/embargo/take");
+        await repeat.WaitForPageAsync(repeat.Marker);
+    }
+
+    [Fact]
+    public async Task A_revival_brings_back_the_offer_to_release_a_story()
+    {
+        await Story.SendWireAsync(new { embargoed = End });
+        await Story.SendWireAsync(new { headline = "Second" });
+        await Story.ReadAsync();
+
+        await Story.SendAsync("POST /kill", new { reason = "A mistake" });
+        await Story.SendAsync("POST /revive");
+
+        await AssertHeldAsync("Second");
+        Assert.Equal("1", (await Story.ReadAsync())["proposals"]);
+    }
+
+    [Fact]
     public async Task An_editor_who_keeps_a_dropped_embargo_is_not_asked_again_until_the_source_names_another()
     {
         await Story.SendWireAsync(new { embargoed = End });

@@ -21,7 +21,24 @@ internal static class OmittedEmbargo
             .Copies.Where(other => other.Article.Id == copy.Article.Id && WaitingWriteRules.IsNewer(copy, other))
             .Where(other => !IsSilent(other) && !WaitingWriteRules.IsKnown(other, current))
             .MaxBy(other => CopyStamp.FromCopy(other, isFirst: false));
-        var end = overtaken is null ? FindEnd(current, copy) : overtaken.Article.Embargo;
+        return Keep(copy, overtaken is null ? FindEnd(current, copy) : overtaken.Article.Embargo);
+    }
+
+    /// <summary>
+    /// The end of an article's embargo, if a copy of its text with another id must keep that. Only the same source's
+    /// copy does, because no source may hold back another's.
+    /// </summary>
+    public static DateTimeOffset? FindEndOfSameText(StoredArticle holder, ArticleReceived copy) =>
+        IsSilent(copy)
+        && copy.Origin is not { IsDesk: true }
+        && holder.IsUnderEmbargo
+        && CopyRules.IsSameSource(holder.Article.Source, copy.Article.Source)
+            ? holder.Article.Embargo
+            : null;
+
+    /// <summary>The copy under an embargo that it has left out, if that was still running.</summary>
+    public static ArticleReceived Keep(ArticleReceived copy, DateTimeOffset? end)
+    {
         // The time of acceptance counts, so that a late delivery cannot overtake a postponement.
         if (!(end > copy.ReceivedAt))
             return copy;
@@ -58,7 +75,9 @@ internal static class OmittedEmbargo
         DateTimeOffset now
     )
     {
-        var dropped = next.DroppedEmbargo?.End == FindRunningEnd(next) ? next.DroppedEmbargo : null;
+        // A revival brings the embargo back, and the question with it.
+        var isStanding = next.Article.Kill is not null || next.DroppedEmbargo?.End == FindRunningEnd(next);
+        var dropped = isStanding ? next.DroppedEmbargo : null;
         if (command is ArticleCommand.Receive(var copy) && IsShownText(copy.Article, next))
         {
             var wasSources = current is null || WireStories.FindEmbargo(current, site, now) is not null;

@@ -69,6 +69,12 @@ internal static class ReceivedCopies
             : CopyRules.ApplyCopy(current, received, now);
         if (next is not null)
             next = RestrictionConflicts.Propose(current, next, received.Article.Id);
+        // The sender was given the URL of its copy, which must lead to the article even if the desk keeps that.
+        if (next is { Article.Kill: null })
+            next = next with
+            {
+                Article = next.Article with { AlsoAs = CopyRules.AddOtherSources(next.Article, next).AlsoAs },
+            };
         // Also from a copy that is not shown: its old links must lead somewhere.
         if (next is not null && received.Article.FormerUrls is { } added && next.Has(received.Article.Id))
             next = next with

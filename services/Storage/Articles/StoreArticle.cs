@@ -102,9 +102,10 @@ internal sealed class StoreArticle(
         while (true)
         {
             var known = await editor.FindAsync(received.Article.Id, cancellation);
-            var (current, conflict) = known is null
+            var (current, conflict, embargo) = known is null
                 ? await duplicates.FindExistingAsync(received, signature, cancellation)
-                : (known, null);
+                : new CopyMatch(known);
+            received = OmittedEmbargo.Keep(received, embargo);
             if (await PrepareAsync(received, current, cancellation) is not { } command)
                 return null;
             // A copy is refused if its article has left the sections of the sender's key since it was accepted.

@@ -25,11 +25,8 @@ internal sealed class DuplicateResolver(
     // the copy is delivered again and joins then.
     private static readonly TimeSpan LookupInterval = TimeSpan.FromMilliseconds(25);
 
-    /// <summary>
-    /// Returns the article that the copy joins, or null if it is a new article. Also returns the conflict if it names
-    /// an article that it may not join.
-    /// </summary>
-    public async Task<(StoredArticle? Article, CopyConflict? Conflict)> FindExistingAsync(
+    /// <summary>Looks up the articles that a new copy repeats.</summary>
+    public async Task<CopyMatch> FindExistingAsync(
         ArticleReceived received,
         Lazy<TextSignature> signature,
         CancellationToken cancellation
@@ -38,6 +35,7 @@ internal sealed class DuplicateResolver(
         var article = received.Article;
         var keys = GetKeys(received, signature);
         CopyConflict? conflict = null;
+        DateTimeOffset? embargo = null;
         while (keys.Count > 0 && await ClaimKeysAsync(keys, article.Id, null, cancellation) is { } claim)
         {
             if (await store.WaitForAsync(claim.Holder, LookupInterval, cancellation) is { } holder)
@@ -50,7 +48,9 @@ internal sealed class DuplicateResolver(
                 )
                     break;
                 if (holderArticle.Has(article.Id) || CopyRules.CanJoin(holderArticle, article, time.Now()))
-                    return (holderArticle, null);
+                    return new(holderArticle);
+                if (!IsName(claim.Key))
+                    embargo = OmittedEmbargo.FindEndOfSameText(holderArticle, received);
                 if (IsName(claim.Key) && CopyRules.IsEligible(holderArticle, article, time.Now()))
                     conflict ??= CopyConflictDetector.CreateJoinConflict(holderArticle, claim.Holder, received);
                 // A source that named another's address first must not block its owner. The key goes to the owner.
@@ -61,7 +61,7 @@ internal sealed class DuplicateResolver(
                 await ClaimKeysAsync([claim.Key], article.Id, claim.Holder, cancellation);
             keys = [.. keys.SkipWhile(key => key != claim.Key).Skip(1)];
         }
-        return (await FindKilledOriginalAsync(received, signature, cancellation), conflict);
+        return new(await FindKilledOriginalAsync(received, signature, cancellation), conflict, embargo);
     }
 
     /// <summary>

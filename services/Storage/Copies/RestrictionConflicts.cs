@@ -56,15 +56,7 @@ internal static class RestrictionConflicts
             },
             ProposalCount = (previous?.ProposalCount ?? 0) + 1,
         };
-        return next with
-        {
-            // The sender was given the URL of its copy, which must lead to the article.
-            Article = next.Article with
-            {
-                AlsoAs = CopyRules.AddOtherSources(next.Article, next).AlsoAs,
-            },
-            Others = [.. next.Others.Select(other => ReferenceEquals(other, copy) ? proposal : other)],
-        };
+        return next with { Others = [.. next.Others.Select(other => ReferenceEquals(other, copy) ? proposal : other)] };
     }
 
     private static SourceCopy? FindCopy(StoredArticle stored, string id) =>

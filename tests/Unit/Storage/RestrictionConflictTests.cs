@@ -43,6 +43,16 @@ public sealed class RestrictionConflictTests
     }
 
     [Fact]
+    public void The_url_of_a_copy_without_a_conflict_leads_to_an_article_that_the_desk_keeps()
+    {
+        var rival = CreateRival(1, null);
+
+        var stored = Receive(ArticleEdits.KeepByDesk(ApplyCopies(CreateCopy("wire")), Eight), rival);
+
+        Assert.Equal([rival.Article.Id], stored.Article.AlsoAs);
+    }
+
+    [Fact]
     public void An_update_that_leaves_the_restriction_out_does_not_end_the_conflict()
     {
         var stored = ApplyCopies(CreateCopy("wire"), CreateRival(1, Paid, 5), CreateRival(2, null, 5));
