@@ -15,7 +15,7 @@ internal static partial class ForeignFormat
     private const int MinSentenceWords = 4;
 
     private const string SendText =
-        "Send the article's text itself, as plain text with the headline above it, or as HTML.";
+        "If it may be published now, send its text itself, as plain text with the headline above it, or as HTML.";
 
     private const string SendPicture =
         "Send a picture to /api/media, or lay it beside the article that names it; an article needs a text.";
