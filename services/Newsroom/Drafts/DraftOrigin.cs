@@ -19,6 +19,9 @@ public sealed record DraftOrigin(string Article, Dictionary<string, string> Stor
     /// <summary>The scheduled change that holds the edits. Publishing again replaces it.</summary>
     public string? PlanId { get; init; }
 
+    /// <summary>The notes of a change that was taken off the schedule. They wait with its edits.</summary>
+    public IReadOnlyList<ArticleNote>? UnscheduledNotes { get; init; }
+
     /// <summary>The fields of an article that somebody has changed since.</summary>
     internal IEnumerable<string> FindChanged(JsonObject article) =>
         Stored.Except(DraftArticle.Hash(article)).Select(field => field.Key);

@@ -1,5 +1,6 @@
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Audit;
 using Broadsheet.Newsroom.Drafts.Publishing;
@@ -57,9 +58,7 @@ internal sealed class DraftSchedule(
         if (found.Value is not { Time: not null } state)
             return found.Problem;
         if (state.State != ArticleStates.Embargoed)
-            return await SendAsync(draft, "planCancelled", () =>
-                api.Articles.CancelPlanAsync(draft.ArticleId!, draft.Origin!.PlanId!)
-            );
+            return await SendAsync(draft, "planCancelled", () => CancelPlanAsync(draft));
         var refusal = await SendAsync(draft, "unscheduled", () =>
             api.Articles.UnscheduleAsync(draft.ArticleId!, state.Version)
         );
@@ -100,6 +99,20 @@ internal sealed class DraftSchedule(
         return found.Value?.Time is { } time
             ? new(text["draft.error.scheduled", text.FormatTime(time)], StatusCodes.Status409Conflict)
             : null;
+    }
+
+    // The notes are written down first, because only the plan has them.
+    private async Task<Result<WriteOutcome>> CancelPlanAsync(Draft draft)
+    {
+        var planId = draft.Origin!.PlanId!;
+        var plans = await api.Articles.ListPlansAsync(draft.ArticleId!).RequireAsync();
+        if (plans.FirstOrDefault(plan => plan.Id == planId)?.Notes is { } notes)
+            await store.ChangeAsync(
+                draft.Id,
+                known => known with { Origin = known.Origin! with { UnscheduledNotes = notes } },
+                CancellationToken.None
+            );
+        return await api.Articles.CancelPlanAsync(draft.ArticleId!, planId);
     }
 
     private async Task<Problem?> SendAsync(Draft draft, string action, Func<Task<Result<WriteOutcome>>> send)

@@ -50,6 +50,25 @@ public sealed class ScheduledNoteTests(OneProcessSite site) : IAsyncLifetime
         Assert.Equal("[]", (await story.SendAsync("GET /plans")).Text);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_note_waits_in_the_draft_once_its_change_is_unscheduled(bool hasEdits)
+    {
+        if (hasEdits)
+            await draft.SetAsync("headline", "Edited");
+        await draft.PublishAsync(new { time = "2071-01-01T00:00:00Z", note = Note });
+        Assert.Contains(Words, await editor.GetPageAsync("/newsroom/articles/" + story.Id));
+
+        await draft.SendAsync("POST /unschedule");
+
+        Assert.Equal("[]", (await story.SendAsync("GET /plans")).Text);
+        Assert.Equal(Words, (await draft.SendAsync("GET /check"))["waitingNotes.0.text"]);
+        await draft.PublishAsync();
+        await story.WaitForPageAsync(Words);
+        Assert.Null((await draft.SendAsync("GET /check"))["waitingNotes.0"]);
+    }
+
     [Fact]
     public async Task A_note_that_is_sent_again_waits_once_and_another_joins_it()
     {

@@ -63,6 +63,7 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             await site.SettleAsync();
             await RequireTranslationBehindAsync();
             var held = (await story.ReadAsync())["article"] + (await story.SendAsync("GET /plans")).Text;
+            held += (await draft.SendAsync("GET /check"))["waitingNotes"];
             Assert.All(notes, note => Require(held.Contains(note, StringComparison.Ordinal), $"{note} is lost"));
         }
     }
@@ -104,14 +105,7 @@ public sealed class EditorModelTests(FaultySite site) : IClassFixture<FaultySite
             await RequireComingAsync(report["time"]!);
     }
 
-    private async Task UnscheduleAsync()
-    {
-        var plans = (await story.SendAsync("GET /plans")).Text;
-        await draft.SendAsync("POST /unschedule");
-        // Cancelling a change removes its notes with it.
-        if ((await story.SendAsync("GET /plans")).Text == "[]")
-            notes.RemoveWhere(note => plans.Contains(note, StringComparison.Ordinal));
-    }
+    private async Task UnscheduleAsync() => await draft.SendAsync("POST /unschedule");
 
     private async Task MoveAsync()
     {

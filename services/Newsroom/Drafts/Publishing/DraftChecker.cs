@@ -34,6 +34,7 @@ internal sealed class DraftChecker(
                 .. siteChecklist.CheckFiles(files),
                 .. await siteChecklist.CheckCopyAsync(draft),
                 .. await siteChecklist.CheckTranslationsAsync(draft),
+                .. await siteChecklist.CheckTakenLanguageAsync(draft),
             ],
             IsChanged: true
         )
@@ -80,7 +81,8 @@ internal sealed class DraftChecker(
         if (draft.State == DraftState.Binned)
             return check with { Checklist = [new(text["check.binned"], null, true)] };
         // An unchanged story that is scheduled can still be brought forward.
-        check = check with { Holds = [.. check.Holds, .. ListInstructions(files, check)] };
+        var copiedHolds = await siteChecklist.ListCopiedHoldsAsync(draft);
+        check = check with { Holds = [.. check.Holds, .. copiedHolds, .. ListInstructions(files, check)] };
         if (!check.IsChanged)
             return check with { Checklist = [] };
         if (check.Current is null)
@@ -139,6 +141,7 @@ internal sealed class DraftChecker(
         var plan = plans.Value.FirstOrDefault(plan => plan.Id == origin.PlanId);
         var due = plan?.Time ?? (DateTimeOffset?)(item ?? stored)["embargo"];
         var review = item is null ? null : current.ReadReview();
+        var notes = plan is null ? origin.UnscheduledNotes : plan.Notes;
         return check with
         {
             Current = current,
@@ -147,8 +150,8 @@ internal sealed class DraftChecker(
             ReviewTag = item is null ? null : current.ReviewTag,
             Patch = merge.Patch,
             Plan = plan,
-            WaitingNotes = plan?.Notes ?? [],
-            IsChanged = item is not null || merge.Patch.Count > 0 || plan?.Notes is not null,
+            WaitingNotes = notes ?? [],
+            IsChanged = item is not null || merge.Patch.Count > 0 || notes is not null,
             Conflicts =
                 current.State == ArticleStates.Withdrawn && item is null
                     ? [.. merge.Conflicts, "status"]

@@ -103,6 +103,30 @@ internal sealed partial class SiteChecklist(
         return source.Value?.IsRetracted() == true ? [new(text["check.copyOfRetracted"], null, false)] : [];
     }
 
+    /// <summary>The reasons why the item that a draft duplicates waits for review.</summary>
+    public async Task<IReadOnlyList<string>> ListCopiedHoldsAsync(Draft draft) =>
+        draft is { ArticleId: null, CopiedArticleId: { } id }
+        && (await api.Articles.FindWithContentAsync(id)).Value is { ReviewTag: not null } source
+            ? source.ReadReview()?.Reasons ?? []
+            : [];
+
+    /// <summary>Stops a new translation into a language that its story has.</summary>
+    public async Task<List<ChecklistItem>> CheckTakenLanguageAsync(Draft draft)
+    {
+        if (draft is not { ArticleId: null, OriginalId: { } id })
+            return [];
+        var original = await api.Articles.FindAsync(id);
+        var translations = await api.Articles.ListAsync(new(MaxTranslations) { TranslationOf = id }).RequireAsync();
+        var taken = translations
+            .Articles.Where(other => other.State is ArticleStates.Published or ArticleStates.Embargoed)
+            .Select(other => other.Language)
+            .Append(original.Value?.ReadArticle()?.Language);
+        var language = (string?)DraftArticle.Parse(draft.Article)["language"] ?? site.Value.Language;
+        return taken.Contains(language, StringComparer.OrdinalIgnoreCase)
+            ? [new(text["translate.taken"], "language", true)]
+            : [];
+    }
+
     /// <summary>Names a change of the draft's original, and the translations that the draft outdates.</summary>
     public async Task<List<ChecklistItem>> CheckTranslationsAsync(Draft draft)
     {
