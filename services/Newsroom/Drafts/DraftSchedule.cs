@@ -106,13 +106,13 @@ internal sealed class DraftSchedule(
     {
         var planId = draft.Origin!.PlanId!;
         var plans = await api.Articles.ListPlansAsync(draft.ArticleId!).RequireAsync();
-        if (plans.FirstOrDefault(plan => plan.Id == planId)?.Notes is { } notes)
-            await store.ChangeAsync(
-                draft.Id,
-                known => known with { Origin = known.Origin! with { UnscheduledNotes = notes } },
-                CancellationToken.None
-            );
-        return await api.Articles.CancelPlanAsync(draft.ArticleId!, planId);
+        var notes = plans.FirstOrDefault(plan => plan.Id == planId)?.Notes;
+        var kept = await store.ChangeAsync(
+            draft.Id,
+            known => known with { Origin = known.Origin! with { UnscheduledNotes = notes } },
+            CancellationToken.None
+        );
+        return kept.Ok ? await api.Articles.CancelPlanAsync(draft.ArticleId!, planId) : kept.Problem;
     }
 
     private async Task<Problem?> SendAsync(Draft draft, string action, Func<Task<Result<WriteOutcome>>> send)
