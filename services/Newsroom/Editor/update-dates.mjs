@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Writes dates.json from the CLDR that Node.js carries: the digits, months and date formats of each language, and of
-// each region that differs from its language. The file is committed, so that all servers write the same dates.
+// each region and script that differs from its language. The file is committed, so that all servers write the same dates.
 //
 //   node services/Newsroom/Editor/update-dates.mjs
 import { writeFileSync } from "node:fs";
@@ -13,6 +13,8 @@ if (process.argv.length > 2) {
 const letters = [..."abcdefghijklmnopqrstuvwxyz"];
 const pairs = letters.flatMap((first) => letters.map((second) => first + second));
 const triples = pairs.flatMap((pair) => letters.map((third) => pair + third));
+// Those in which CLDR has a language that is also written in another.
+const scripts = ["Arab", "Beng", "Cyrl", "Deva", "Guru", "Hans", "Hant", "Latn", "Olck", "Orya", "Telu", "Tfng", "Vaii"];
 const sample = Date.UTC(2026, 7, 20, 9, 5);
 // Pages can count days in two calendars.
 const calendars = { persian: "persian", gregory: "gregorian" };
@@ -60,9 +62,11 @@ function findJoin(format) {
 function toPattern(format, name) {
   const parts = format.formatToParts(sample);
   const isText = (/** @type {Intl.DateTimeFormatPart} */ part) => part.type === "literal" || part.type === "era";
-  const pattern = parts.map((part) => (isText(part) ? part.value : `{${name(part)}}`)).join("");
+  // CLDR has no name of the Persian era in some languages, and gives them the Latin abbreviation.
+  const shown = parts.filter((part) => part.type !== "era" || part.value !== "AP");
+  const pattern = shown.map((part) => (isText(part) ? part.value : `{${name(part)}}`)).join("");
   // V8 does the same in format, but not in formatToParts.
-  return pattern.replaceAll("\u202f", " ");
+  return pattern.replaceAll("\u202f", " ").replaceAll("  ", " ").trim();
 }
 
 const exists = (/** @type {string} */ tag) => new Intl.DateTimeFormat(tag).resolvedOptions().locale === tag;
@@ -76,7 +80,8 @@ for (const language of languages.sort()) {
   if (!exists(language) || own.digits.length !== 10) continue;
   lines.push(`  "${language}": ${JSON.stringify(own)}`);
   const tags = [...pairs.map((pair) => pair.toUpperCase()), "001", "150", "419"].map((code) => `${language}-${code}`);
-  for (const tag of tags.filter(exists)) {
+  for (const tag of [...tags, ...scripts.map((script) => `${language}-${script}`)].filter(exists)) {
+    if (describe(tag).digits.length !== 10) continue;
     const changed = Object.entries(describe(tag)).filter(([key, value]) => value !== own[/** @type {"date"} */ (key)]);
     lines.push(`  "${tag}": ${JSON.stringify(Object.fromEntries(changed))}`);
   }

@@ -31,7 +31,8 @@ public static class RegionalFormats
     public static TextLayer? Find(string tag)
     {
         var language = tag.Split('-')[0].ToLowerInvariant();
-        return Locales.Value.ContainsKey(language) ? Layers.GetOrAdd(FindRegion(tag) ?? language, Create) : null;
+        var locale = FindRegion(tag) ?? FindScript(tag) ?? language;
+        return Locales.Value.ContainsKey(language) ? Layers.GetOrAdd(locale, Create) : null;
     }
 
     /// <summary>Whether a known region differs from its language in more than the order of a date.</summary>
@@ -40,6 +41,15 @@ public static class RegionalFormats
         var own = Find(region)!.Texts;
         var usual = Find(region.Split('-')[0])!.Texts;
         return own["digits"] != usual["digits"] || own[TextRules.Months] != usual[TextRules.Months];
+    }
+
+    // A script decides the months and digits, whichever region follows it.
+    private static string? FindScript(string tag)
+    {
+        if (tag.ToLowerInvariant().Split('-') is not [var language, { Length: 4 } script, ..])
+            return null;
+        var usual = $"{language}-{char.ToUpperInvariant(script[0])}{script[1..]}";
+        return Locales.Value.ContainsKey(usual) ? usual : null;
     }
 
     private static TextLayer Create(string locale)

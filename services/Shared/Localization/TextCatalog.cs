@@ -14,12 +14,12 @@ public sealed class TextCatalog(TextSet set, string language, IReadOnlyList<Text
 
     public IReadOnlyList<string> Keys => BuiltInTexts.ListKeys(set);
 
-    /// <summary>A text without placeholders. An unknown key is its own text.</summary>
-    public string this[string key] => Find(key) ?? key;
+    /// <summary>A text without placeholders. An unknown key is its own text, except in tests.</summary>
+    public string this[string key] => Find(key) ?? ShowMissing(key);
 
     /// <summary>A text with one placeholder. A whole number also chooses the plural form.</summary>
     public string this[string key, object? value] =>
-        Placeholders.Fill(Find(key, ToCount(value)) ?? key, _ => Format(value));
+        Placeholders.Fill(Find(key, ToCount(value)) ?? ShowMissing(key), _ => Format(value));
 
     /// <summary>A text with several placeholders. The value named <c>count</c> chooses the plural form.</summary>
     public string this[string key, params (string Name, object? Value)[] values]
@@ -27,7 +27,7 @@ public sealed class TextCatalog(TextSet set, string language, IReadOnlyList<Text
         get
         {
             var named = values.ToDictionary();
-            var text = Find(key, ToCount(named.GetValueOrDefault(Placeholders.Count))) ?? key;
+            var text = Find(key, ToCount(named.GetValueOrDefault(Placeholders.Count))) ?? ShowMissing(key);
             return Placeholders.Fill(text, name => named.TryGetValue(name, out var value) ? Format(value) : null);
         }
     }
@@ -43,6 +43,12 @@ public sealed class TextCatalog(TextSet set, string language, IReadOnlyList<Text
         }
         return null;
     }
+
+    // The tests set the switch. A site shows the key, because a page with one odd word is better than none.
+    private static string ShowMissing(string key) =>
+        AppContext.TryGetSwitch("Broadsheet.StrictTexts", out var isStrict) && isStrict
+            ? throw new KeyNotFoundException($"The interface text {key} is missing.")
+            : key;
 
     /// <summary>The form of a text for a plural category, as a translator begins with it.</summary>
     public string? FindForm(string key, string category) =>

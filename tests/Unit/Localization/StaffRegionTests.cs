@@ -6,6 +6,15 @@ namespace Broadsheet.Tests.Unit.Localization;
 public sealed class StaffRegionTests
 {
     [Theory]
+    [InlineData("sr-Latn", "januar")]
+    [InlineData("sr-latn-RS", "januar")]
+    [InlineData("sr", "јануар")]
+    [InlineData("uz-Cyrl", "январ")]
+    [InlineData("pa-Arab", "جنوری")]
+    public void Months_are_in_the_script_of_the_language(string tag, string month) =>
+        Assert.StartsWith(month, RegionalFormats.Find(tag)!.Texts[TextRules.Months]);
+
+    [Theory]
     [InlineData("ar-ma", "ar-MA", "20 غشت")]
     [InlineData("ar-EG", "ar", "٢٠ أغسطس")]
     [InlineData("en-US", "en", "20 August")]

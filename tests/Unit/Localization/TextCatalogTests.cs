@@ -8,6 +8,10 @@ namespace Broadsheet.Tests.Unit.Localization;
 public sealed class TextCatalogTests
 {
     [Fact]
+    public void A_missing_text_fails_a_test() =>
+        Assert.Throws<KeyNotFoundException>(() => TextLibrary.BuiltIn.Open(TextSet.Newsroom)["no.suchText"]);
+
+    [Fact]
     public void Every_whole_sample_of_CLDR_gets_its_category()
     {
         var all = JsonNode.Parse(typeof(PluralRules).Assembly.GetManifestResourceStream("plurals.json")!)!;
