@@ -27,7 +27,6 @@ internal sealed class RenderedPage
         "Link",
         "Location",
         "Retry-After",
-        "Speculation-Rules",
         "X-Robots-Tag",
     ];
 

@@ -24,6 +24,8 @@ internal ref struct FastPathRequest
         ForwardedHost,
         Referer,
         UserAgent,
+        Accept,
+        Purpose,
         Cookie,
     }
 
@@ -39,10 +41,12 @@ internal ref struct FastPathRequest
             ("X-Forwarded-Host", HeaderKind.ForwardedHost),
             ("Referer", HeaderKind.Referer),
             ("User-Agent", HeaderKind.UserAgent),
+            ("Accept", HeaderKind.Accept),
+            ("Purpose", HeaderKind.Purpose),
+            ("Sec-Purpose", HeaderKind.Purpose),
             ("Cookie", HeaderKind.Cookie),
         ],
         [
-            "Accept",
             "Accept-Charset",
             "Accept-Language",
             "Cache-Control",
@@ -59,7 +63,6 @@ internal ref struct FastPathRequest
             "Keep-Alive",
             "Pragma",
             "Priority",
-            "Purpose",
             "Save-Data",
             "Sec-CH-UA",
             "Sec-CH-UA-Mobile",
@@ -69,7 +72,6 @@ internal ref struct FastPathRequest
             "Sec-Fetch-Site",
             "Sec-Fetch-User",
             "Sec-GPC",
-            "Sec-Purpose",
             "Upgrade-Insecure-Requests",
             "Via",
             "X-Forwarded-For",
@@ -91,6 +93,9 @@ internal ref struct FastPathRequest
 
     /// <summary>Whether it has a cookie, which may be a member's.</summary>
     public bool HasCookie;
+
+    /// <summary>Whether the browser asks before anybody has opened the page.</summary>
+    public bool IsPrefetch;
 
     /// <summary>Length of the head in bytes, including the empty line at its end.</summary>
     public int Length;
@@ -118,6 +123,9 @@ internal ref struct FastPathRequest
 
     /// <summary>The value of <c>User-Agent</c>.</summary>
     public ReadOnlySpan<byte> UserAgent;
+
+    /// <summary>The value of <c>Accept</c>.</summary>
+    public ReadOnlySpan<byte> Accept;
 
     /// <summary>
     /// Parses the head at the start of <paramref name="bytes"/>. False if it is incomplete or unusual.
@@ -153,7 +161,8 @@ internal ref struct FastPathRequest
             var kind = GetHeaderKind(line[..colon]);
             var value = line[(colon + 1)..].Trim((byte)' ');
             request.HasCookie |= kind == HeaderKind.Cookie;
-            if (kind is HeaderKind.Ignored or HeaderKind.Cookie)
+            request.IsPrefetch |= kind == HeaderKind.Purpose;
+            if (kind is HeaderKind.Ignored or HeaderKind.Cookie or HeaderKind.Purpose)
                 continue;
             // A repeated header of these is left to Kestrel, which knows how to combine the values.
             if (kind == HeaderKind.Unknown || (seenHeaders & 1 << (int)kind) != 0)
@@ -183,6 +192,9 @@ internal ref struct FastPathRequest
                     break;
                 case HeaderKind.UserAgent:
                     request.UserAgent = value;
+                    break;
+                case HeaderKind.Accept:
+                    request.Accept = value;
                     break;
                 case HeaderKind.ForwardedHost:
                     forwardedHost = value;

@@ -122,16 +122,14 @@ internal sealed class FastPathResponder(
 
     private void Count(RenderedPage page, FastPathRequest request, ReadOnlySpan<char> userAgent)
     {
-        if (Crawlers.Include(userAgent))
+        if (!Readers.IsOpeningPage(userAgent, DecodeAscii(request.Accept, stackalloc char[16]), request.IsPrefetch))
             return;
         reads.Count(page);
         // A referrer's start has its host, and the rest is not needed.
-        if (!userAgent.IsEmpty)
-            visits.Count(
-                DecodeAscii(request.Host, stackalloc char[request.Host.Length]),
-                DecodeAscii(request.Referer, stackalloc char[MaxReferrerLength]),
-                userAgent
-            );
+        visits.Count(
+            DecodeAscii(request.Host, stackalloc char[request.Host.Length]),
+            DecodeAscii(request.Referer, stackalloc char[MaxReferrerLength])
+        );
     }
 
     private bool TryServe(ReadOnlySpan<char> target, ReadOnlySpan<byte> mirror, out CacheResult result)

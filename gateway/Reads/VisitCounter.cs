@@ -15,11 +15,11 @@ internal sealed class VisitCounter(DailyReadCounter days)
         "-.0123456789abcdefghijklmnopqrstuvwxyz"
     );
 
-    /// <summary>Counts the request for a page by the values of its headers.</summary>
-    public void Count(ReadOnlySpan<char> host, ReadOnlySpan<char> referrer, ReadOnlySpan<char> userAgent)
+    /// <summary>Counts a reader's request for a page, by the values of its headers.</summary>
+    public void Count(ReadOnlySpan<char> host, ReadOnlySpan<char> referrer)
     {
         var site = FindSite(referrer);
-        if (IsOwn(site, host) || !IsBrowser(userAgent))
+        if (IsOwn(site, host))
             return;
         // A name that ends in a digit is an IP address.
         var isNamed = site is [.., >= 'a' and <= 'z'] and { Length: <= MaxName } && !site.ContainsAnyExcept(HostSigns);
@@ -29,10 +29,9 @@ internal sealed class VisitCounter(DailyReadCounter days)
     /// <summary>Counts the campaign that a link names, if it does.</summary>
     public void CountCampaign(HttpRequest request)
     {
-        // A page that refreshes itself, or that is saved for offline reading, asks for the same URL again.
         if (
             request.QueryString.Value?.Contains("utm_", StringComparison.Ordinal) != true
-            || !IsBrowser(request.Headers.UserAgent.ToString())
+            || !Readers.IsOpeningPage(request)
             || IsOwn(FindSite(request.Headers.Referer.ToString()), request.Headers.Host.ToString())
         )
             return;
@@ -57,9 +56,6 @@ internal sealed class VisitCounter(DailyReadCounter days)
 
     private static bool IsOwn(ReadOnlySpan<char> site, ReadOnlySpan<char> host) =>
         site.Equals(DropWww(HostTable.ParseHostName(host)), StringComparison.OrdinalIgnoreCase);
-
-    private static bool IsBrowser(ReadOnlySpan<char> userAgent) =>
-        (userAgent.StartsWith("Mozilla/") || userAgent.StartsWith("Opera/")) && !Crawlers.Include(userAgent);
 
     private static ReadOnlySpan<char> DropWww(ReadOnlySpan<char> host) => host.StartsWith("www.") ? host[4..] : host;
 }

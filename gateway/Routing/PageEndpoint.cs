@@ -66,8 +66,7 @@ internal sealed class PageEndpoint(
         if (request.QueryString.HasValue && site.Value.HasAccounts())
             RestrictedPages.KeepGift(context);
         // Counted before a redirect, which drops the query.
-        if (HttpMethods.IsGet(request.Method))
-            visits.CountCampaign(request);
+        visits.CountCampaign(request);
         if (route.Kind == RequestRouteKind.UnreadableSearch)
         {
             await GatewayResponses.WriteUnreadableSearchPageAsync(context, site.Value);
@@ -249,14 +248,11 @@ internal sealed class PageEndpoint(
             response.Headers.Age = ((long)result.Age.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         if (page.Status == StatusCodes.Status503ServiceUnavailable && !response.Headers.ContainsKey("Retry-After"))
             response.Headers.RetryAfter = GatewayResponses.RetryAfterSeconds;
-        if (HttpMethods.IsGet(request.Method) && !Crawlers.Include(request.Headers.UserAgent.ToString()))
+        if (page.IsWebPage && Readers.IsOpeningPage(request))
+        {
             reads.Count(page);
-        if (HttpMethods.IsGet(request.Method) && page.IsWebPage)
-            visits.Count(
-                request.Headers.Host.ToString(),
-                request.Headers.Referer.ToString(),
-                request.Headers.UserAgent.ToString()
-            );
+            visits.Count(request.Headers.Host.ToString(), request.Headers.Referer.ToString());
+        }
         if (isNotModified)
             return;
         if (

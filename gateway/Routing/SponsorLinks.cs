@@ -21,7 +21,7 @@ internal sealed class SponsorLinks(SiteRecords records, DailyReadCounter days, C
             context.Response.StatusCode = StatusCodes.Status403Forbidden;
             return Task.CompletedTask;
         }
-        if (HttpMethods.IsGet(context.Request.Method) && limits.Allows(context, RateLimitKind.Service))
+        if (Readers.IsOpeningPage(context.Request) && limits.Allows(context, RateLimitKind.Service))
             days.CountSponsor(sponsor.Id, isClick: true);
         context.Response.Redirect(sponsor.Url);
         return Task.CompletedTask;

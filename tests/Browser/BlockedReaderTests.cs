@@ -89,16 +89,15 @@ public sealed class BlockedReaderTests(BrowserFixture browser) : IClassFixture<B
     public async Task An_answer_after_twelve_seconds_is_shown_without_a_second_request()
     {
         using var answers = DelayUnreadArticle();
-        // A click, because the browser then prefetches the page.
         var link = page.Locator("main a:visible").First;
         await link.EvaluateAsync("(link, url) => link.href = url", unreadPath + "#part");
         await link.ClickAndWaitAsync();
         await Expect(Heading).ToHaveTextAsync(Unreachable);
         await page.WaitForFunctionAsync("() => performance.now() > 12000");
 
-        // For the prefetch, and for the navigation if it did not wait for that. A later request would hang.
+        // A later request would hang.
         host.Interceptor = context => new TaskCompletionSource().Task.WaitAsync(context.RequestAborted);
-        answers.Release(2);
+        answers.Release();
 
         await Expect(Heading).ToContainTextAsync(unread.Marker);
     }

@@ -21,20 +21,12 @@ public sealed class NewsroomOverviewTests
         await browser.InitializeAsync();
         var story = new TestStory(browser.Site);
         await story.PostAsync(new { headline = "Ferry runs again" });
-        await browser.Site.Reader.GetStringAsync(await browser.Site.WaitForPathAsync(story.Id));
+        (await browser.Site.VisitAsync(await browser.Site.WaitForPathAsync(story.Id))).Dispose();
         // The second request for a page is answered by the fast path.
         foreach (var url in (string[])["/", "/", "/?utm_source=letter&utm_campaign=may"])
-        {
-            using var reader = new HttpClient(new SocketsHttpHandler { UseProxy = false })
-            {
-                BaseAddress = browser.Site.Address,
-            };
-            reader.DefaultRequestHeaders.Add("User-Agent", "Mozilla/5.0 Firefox/140.0");
-            reader.DefaultRequestHeaders.Referrer = url == "/" ? new("https://www.search.example/?q=ferry") : null;
-            await reader.GetStringAsync(url);
-        }
+            (await browser.Site.VisitAsync(url, url == "/" ? "https://www.search.example/?q=ferry" : null)).Dispose();
         await browser.Site.ExpectAsync("the visits", async () =>
-            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["visits"]!["total"]! == 3
+            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["visits"]!["total"]! == 4
         );
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/overview");
         var page = tab.Page;

@@ -80,10 +80,11 @@ public sealed class OverviewTests
     {
         var path = await site.WaitForPathAsync(id);
         for (var time = 0; time < times; time++)
-            await site.Reader.GetStringAsync(path);
+            (await site.VisitAsync(path)).Dispose();
         // Neither the fast path nor the ordinary one counts a crawler.
         using var crawler = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = site.Address };
-        crawler.DefaultRequestHeaders.Add("User-Agent", "Examplebot/1.0");
+        crawler.DefaultRequestHeaders.Add("User-Agent", "Mozilla/5.0 (compatible; Examplebot/1.0)");
+        crawler.DefaultRequestHeaders.Add("Accept", "text/html");
         await crawler.GetStringAsync(path);
         await crawler.GetStringAsync(path + "?from=crawler");
     }

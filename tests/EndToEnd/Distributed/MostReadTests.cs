@@ -62,7 +62,8 @@ public sealed class MostReadTests(TracedSite site)
                     HttpMethod.Get,
                     new Uri(gateways[request.Index % 5 % 3], request.Item)
                 );
-                message.Headers.Add("User-Agent", ReaderAgent);
+                message.Headers.Add("User-Agent", "Mozilla/5.0 " + ReaderAgent);
+                message.Headers.Add("Accept", "text/html");
                 message.Headers.Add("Cookie", "id=" + ReaderCookie);
                 message.Headers.Add("X-Forwarded-For", ReaderAddress);
                 using var answer = await client.SendAsync(message, cancellation);

@@ -26,8 +26,11 @@ public sealed class SponsorTests(MailSite site) : MailTestBase(site), IClassFixt
                 $"(?s)/_sponsor/{id}\" rel=\"sponsored.*{picture.Id}.*Advertisement.*&lt;b&gt;Fresh",
                 await Site.GetTextAsync(page)
             );
-        using var again = await Site.Reader.GetAsync(path);
-        using var click = await Site.Reader.GetAsync("/_sponsor/" + id);
+        using var home = await Site.VisitAsync("/");
+        using var again = await Site.VisitAsync(path);
+        using var click = await Site.VisitAsync("/_sponsor/" + id);
+        // A mail scanner follows the link too.
+        Assert.Equal(302, await ApiCall.GetStatusAsync(Site, "/_sponsor/" + id));
         Assert.Equal("HIT", again.Headers.GetValues("X-Cache").Single(), ignoreCase: true);
         Assert.Equal("https://xn--bcker-gra.invalid/", click.Headers.Location!.OriginalString);
         Assert.True(click.Headers.CacheControl!.NoStore);
@@ -35,7 +38,7 @@ public sealed class SponsorTests(MailSite site) : MailTestBase(site), IClassFixt
 
         await Site.AdvanceAsync(TimeSpan.FromMinutes(70));
         Assert.Contains(
-            "Views: 4 · Clicks: 1",
+            "Views: 2 · Clicks: 1",
             System.Net.WebUtility.HtmlDecode(await Letter.Desk.GetPageAsync("/newsroom/sponsors"))
         );
         await ApiCall.SendAsync(Site, $"POST /api/media/{picture.Id}/kill", new { reason = "Not theirs" });

@@ -8,7 +8,7 @@ const fronts = ['/', '/', '/', '/news', '/world', '/sport', '/latest', '/feed.xm
 const editors = 5;
 const savesPerDraft = 120;
 const recentCount = 200;
-const reader = { 'Accept-Encoding': 'br, gzip', 'User-Agent': 'Mozilla/5.0' };
+const reader = { 'Accept-Encoding': 'br, gzip', 'User-Agent': 'Mozilla/5.0', Accept: 'text/html' };
 const random = randomly(1);
 const choose = list => list[Math.floor(random() * list.length)];
 const createFresh = (at, words) => ({ ...article(at, { words }), firstPublished: undefined, updated: undefined });

@@ -14,19 +14,15 @@ public sealed class VisitCounterTests
     private readonly DailyReadCounter days = new(Options.Create(new SiteOptions()), new FakeTimeProvider());
 
     [Theory]
-    [InlineData("https://www.search.example/find?q=private", Firefox, "1 0 search.example")]
-    [InlineData("android-app://com.mail.app/", Firefox, "1 0 com.mail.app")]
-    [InlineData("", Firefox, "1 1 ")]
-    [InlineData("", "Mozilla/5.0 (Linux; Android 12; CUBOT P80) Chrome/140.0 Mobile Safari/537.36", "1 1 ")]
-    [InlineData("http://192.0.2.7:8080/", Firefox, "1 0 ")]
-    [InlineData("http://[2001:db8::a]/", Firefox, "1 0 ")]
-    [InlineData("https://www.paper.example/news", Firefox, null)]
-    [InlineData("", "Mozilla/5.0 (compatible; Googlebot/2.1; +http://www.google.com/bot.html)", null)]
-    [InlineData("https://search.example/", "curl/8.5", null)]
-    [InlineData("", "", null)]
-    public void A_visit_is_a_browser_that_comes_from_outside(string referrer, string agent, string? expected)
+    [InlineData("https://www.search.example/find?q=private", "1 0 search.example")]
+    [InlineData("android-app://com.mail.app/", "1 0 com.mail.app")]
+    [InlineData("", "1 1 ")]
+    [InlineData("http://192.0.2.7:8080/", "1 0 ")]
+    [InlineData("http://[2001:db8::a]/", "1 0 ")]
+    [InlineData("https://www.paper.example/news", null)]
+    public void A_visit_is_a_reader_who_comes_from_outside(string referrer, string? expected)
     {
-        new VisitCounter(days).Count("paper.example:443", referrer, agent);
+        new VisitCounter(days).Count("paper.example:443", referrer);
 
         Assert.Equal(
             expected,
@@ -48,10 +44,12 @@ public sealed class VisitCounterTests
         {
             Request =
             {
+                Method = "GET",
                 QueryString = new(query),
                 Headers =
                 {
                     UserAgent = Firefox,
+                    Accept = "text/html",
                     Host = "paper.example",
                     Referer = referrer,
                 },
@@ -69,10 +67,18 @@ public sealed class VisitCounterTests
     [InlineData("Twitterbot/1.0", true)]
     [InlineData("Googlebot-News", true)]
     [InlineData("Mozilla/5.0 (Linux; Android 12; CUBOT P80) Chrome/140.0 Mobile Safari/537.36", false)]
-    [InlineData("okhttp/4.12.0", false)]
+    [InlineData("curl/8.5", true)]
+    [InlineData("Uptime-Kuma/2.0", true)]
+    [InlineData("", true)]
     [InlineData(Firefox, false)]
-    public void A_crawler_names_itself(string agent, bool isCrawler) =>
-        Assert.Equal(isCrawler, Crawlers.Include(agent));
+    public void A_program_or_a_crawler_is_no_reader(string agent, bool isProgram) =>
+        Assert.Equal(!isProgram, Readers.IsOpeningPage(agent, "text/html,*/*;q=0.8", isPrefetch: false));
+
+    [Theory]
+    [InlineData("*/*", false)]
+    [InlineData("text/html", true)]
+    public void A_script_s_fetch_or_a_prefetch_opens_no_page(string accept, bool isPrefetch) =>
+        Assert.False(Readers.IsOpeningPage(Firefox, accept, isPrefetch));
 
     [Fact]
     public void A_flood_of_names_does_not_end_the_count()
