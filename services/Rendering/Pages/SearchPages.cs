@@ -56,7 +56,9 @@ internal sealed partial class SearchPages(
         };
 
         // Not linked to the request's token, which an outage of the database cancels.
-        var response = await searches.SearchAsync(search.Query, search.Page, CancellationToken.None).CatchOutageAsync();
+        var response = await searches
+            .SearchAsync(search.FormatForSearch(context.Site.FindZone()), search.Page, CancellationToken.None)
+            .CatchOutageAsync();
         if (response.Problem?.Status == StatusCodes.Status400BadRequest)
             return await messages.BadRequestAsync(edition, cancellation);
         if (response.Value is not { } found)

@@ -1,5 +1,7 @@
 using System.Collections.Frozen;
 using Lucene.Net.Analysis;
+using Lucene.Net.Analysis.Core;
+using Lucene.Net.Analysis.En;
 using Lucene.Net.Analysis.TokenAttributes;
 
 namespace Broadsheet.Search.Language;
@@ -73,6 +75,14 @@ internal sealed class EnglishSpellingFilter : TokenFilter
         .GroupBy(ending => ending.British[^1])
         .ToDictionary(group => group.Key, group => group.ToArray());
 
+    private static readonly Analyzer Dictionary = Analyzer.NewAnonymous(
+        (_, reader) =>
+        {
+            var word = new KeywordTokenizer(reader);
+            return new TokenStreamComponents(word, new KStemFilter(word));
+        }
+    );
+
     private readonly ICharTermAttribute term;
 
     public EnglishSpellingFilter(TokenStream words)
@@ -89,6 +99,11 @@ internal sealed class EnglishSpellingFilter : TokenFilter
             term.SetEmpty().Append(singular);
             return true;
         }
+        if (word.EndsWith("ses") && IsPluralOfWordInS(word.ToString()))
+        {
+            term.SetLength(word.Length - "es".Length);
+            return true;
+        }
         if (word.IsEmpty || !EndingsByLastLetter.TryGetValue(word[^1], out var endings))
             return true;
         foreach (var (british, form) in endings)
@@ -103,5 +118,16 @@ internal sealed class EnglishSpellingFilter : TokenFilter
                 break;
             }
         return true;
+    }
+
+    // The stemmer would part bus from buses. Only a dictionary tells those from cases and roses.
+    private static bool IsPluralOfWordInS(string word)
+    {
+        using var stream = Dictionary.GetTokenStream("", word);
+        var singular = stream.AddAttribute<ICharTermAttribute>();
+        stream.Reset();
+        var isPlural = stream.IncrementToken() && singular.ToString() + "es" == word;
+        stream.End();
+        return isPlural;
     }
 }

@@ -55,7 +55,7 @@ internal static class TextAnalyzer
     /// Raise this whenever the same text gives other terms, or an article other fields. Indexes of another version are
     /// rebuilt.
     /// </summary>
-    public const int Version = 13;
+    public const int Version = 14;
 
     /// <summary>The language of text without rules of its own.</summary>
     public const string OtherLanguage = "other";

@@ -22,7 +22,7 @@ internal static class TextFolding
     public static string Fold(string text) => string.Create(text.Length, text, (to, from) =>
         {
             for (var i = 0; i < to.Length; i++)
-                to[i] = from[i] < '\u0080' && from[i] is not ('.' or ':' or '_') ? from[i] : Fold(from, i);
+                to[i] = from[i] < '\u0080' && from[i] is not ('.' or ':' or '_' or '`') ? from[i] : Fold(from, i);
         });
 
     private static char Fold(string text, int at) =>
@@ -30,6 +30,8 @@ internal static class TextFolding
         {
             '\u2018' or '\u2019' or '\u02bc' or '\uff07' or '\u05f3' => '\'',
             '\u05f4' => '"',
+            // Some keyboards have an accent or a prime where others have the apostrophe.
+            '`' or '\u00b4' or '\u2032' when IsBetweenLetters(text, at) => '\'',
             ':' when IsBetweenLetters(text, at) => IsColonOfEnding(text, at) ? '\'' : ' ',
             '.' when IsBetweenLetters(text, at) && !IsAbbreviation(text, at) => '-',
             '_' => IsBetweenLetters(text, at) ? '-' : ' ',

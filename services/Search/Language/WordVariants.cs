@@ -5,7 +5,7 @@ namespace Broadsheet.Search.Language;
 /// <summary>
 /// Terms that are indexed at the positions of a text's words, beside them. So a word is found in other spellings by a
 /// single term: without accents or stacked prefixes, and in one piece if it is written with a hyphen, an apostrophe or
-/// a half-space.
+/// a half-space. See also <see cref="Respellings"/>.
 /// </summary>
 internal static class WordVariants
 {
@@ -23,7 +23,8 @@ internal static class WordVariants
                     .Select(word => ArabicPrefixes.FindStem(language, word))
                     .OfType<TextToken>()
             );
-        var compounds = CompoundWord.FindAll(text).ToList();
+        variants.AddRange(Respellings.FindPossessives(text));
+        var compounds = CompoundWord.FindAll(text).Concat(Respellings.FindAll(language, text)).ToList();
         if (compounds.Count == 0)
             return variants;
         var words = compounds.Select(compound => compound.Joined).Distinct().ToList();

@@ -31,6 +31,10 @@ internal sealed class IndexVocabulary
     /// <summary>The number of articles with an exact word (<see cref="TextAnalyzer.AnalyzeExact(string)"/>).</summary>
     public int CountExact(string term) => dictionary.CountArticles(IndexFields.Exact, term);
 
+    /// <summary>Whether an article has the possessive of an exact word.</summary>
+    public bool HasPossessive(string term) =>
+        dictionary.CountArticles(IndexFields.Text, Respellings.MarkPossessive(term)) > 0;
+
     /// <summary>The forms of a word in a language; none if it is a stop word.</summary>
     public List<List<TextToken>> GetForms(string language, string word)
     {

@@ -34,10 +34,16 @@ internal sealed class OtherSpellings
                 continue;
             if (i + 1 < terms.Count && terms[i + 1] is { } next)
                 AddJoined(words[i], words[i + 1], term + next, compounds);
+            if (i + 1 < terms.Count && words[i + 1].All(char.IsAsciiDigit))
+                AddJoined(words[i], words[i + 1], term + words[i + 1], compounds);
             if (i >= MaxSplitWords || vocabulary.IsStopWord(words[i]))
                 continue;
             foreach (var compound in CompoundWord.FindAll(words[i]))
                 Add(otherWords, words[i]).Add(compound.Joined);
+            if (Respellings.SpellOutUmlauts(words[i]) is var speltOut && speltOut.Length > words[i].Length)
+                Add(otherWords, words[i]).Add(speltOut);
+            if (term.Any(char.IsAsciiDigit) && Respellings.SplitAtDigits(term) is [_, _, ..] parts)
+                AddSequence(words[i], [.. parts]);
             foreach (var form in HebrewPrefixes.FindForms(term, vocabulary.CountExact).Take(MaxSpellings))
                 Add(otherWords, words[i]).Add(form);
             foreach (var (first, second) in Split(term))

@@ -29,7 +29,8 @@ internal sealed class ParsedQuery
     private readonly IndexVocabulary vocabulary;
     private readonly OtherSpellings otherSpellings;
     private readonly List<string> excludedWords;
-    private readonly List<IReadOnlyList<TextToken>> excludedPhrases;
+    private readonly List<QuotedPhrase> phrases;
+    private readonly List<QuotedPhrase> excludedPhrases;
     private readonly List<(TextToken First, TextToken Second)> pairs;
     private readonly Dictionary<string, IReadOnlyList<WordForms>> formsByLanguage = [];
 
@@ -54,7 +55,8 @@ internal sealed class ParsedQuery
                 .Where(word => !word.Any(char.IsDigit) && !vocabulary.IsKnown(word)),
         ];
         otherSpellings = new OtherSpellings(typed, words, vocabulary);
-        Phrases = ParsePhrases(isExcluded: false);
+        phrases = ParsePhrases(isExcluded: false);
+        Phrases = [.. phrases.SelectMany(phrase => phrase.ListSequences())];
         excludedPhrases = ParsePhrases(isExcluded: true);
         excludedWords =
         [
@@ -66,12 +68,12 @@ internal sealed class ParsedQuery
         var tokens = TextAnalyzer.AnalyzeExact(typed).Take(MaxWords).ToList();
         pairs = [.. tokens.Zip(tokens.Skip(1))];
 
-        List<IReadOnlyList<TextToken>> ParsePhrases(bool isExcluded) =>
+        List<QuotedPhrase> ParsePhrases(bool isExcluded) =>
             [
                 .. clauses
                     .Where(clause => clause.IsPhrase && clause.IsExcluded == isExcluded)
-                    .Select(clause => TextAnalyzer.AnalyzeExact(clause.Text))
-                    .Where(phrase => phrase.Count > 0)
+                    .Select(clause => new QuotedPhrase(clause.Text, vocabulary))
+                    .Where(phrase => !phrase.IsEmpty)
                     .Take(MaxWords),
             ];
     }
@@ -85,7 +87,7 @@ internal sealed class ParsedQuery
     /// <summary>The words that may be misspelt, because no article has them in any form.</summary>
     public IReadOnlyList<string> UnknownWords { get; }
 
-    /// <summary>Phrases that must match, each as its words.</summary>
+    /// <summary>The words of each spelling of the phrases that must match.</summary>
     public IReadOnlyList<IReadOnlyList<TextToken>> Phrases { get; }
 
     /// <summary>Whether the query says what to find, not only what to leave out.</summary>
@@ -159,14 +161,14 @@ internal sealed class ParsedQuery
         }
         if (someWords.Clauses.Count > 0)
             query.Add(someWords, Occur.MUST);
-        foreach (var phrase in Phrases)
-            query.Add(CreateExactQuery(phrase), Occur.MUST);
+        foreach (var phrase in phrases)
+            query.Add(phrase.CreateQuery(), Occur.MUST);
         if (query.Clauses.Count == 0)
             query.Add(new MatchAllDocsQuery(), Occur.MUST);
         foreach (var word in excludedWords)
             query.Add(CreateWordQuery(word), Occur.MUST_NOT);
         foreach (var phrase in excludedPhrases)
-            query.Add(CreateExactQuery(phrase), Occur.MUST_NOT);
+            query.Add(phrase.CreateQuery(), Occur.MUST_NOT);
         return query;
     }
 

@@ -26,12 +26,20 @@ internal static class QueryRunner
         SearchRequest request,
         DateTimeOffset now,
         int pageSize = SearchRequest.PageSize
+    ) => (await index.FindPageAsync(request, now, pageSize)).Response;
+
+    /// <summary>The same, with the cursor of the next page; null on the last.</summary>
+    public static async Task<(SearchResponse Response, SearchCursor? Next)> FindPageAsync(
+        this IIndexView index,
+        SearchRequest request,
+        DateTimeOffset now,
+        int pageSize
     )
     {
         var parsedQuery = await ParseAsync(index, request.Query);
         // A query without any word, such as "!", finds nothing. An empty query finds everything.
         if (parsedQuery.IsEmpty && request.Query.Length > 0)
-            return new SearchResponse(request.Query, 0, request.Page, 0, pageSize, [], []);
+            return (new SearchResponse(request.Query, 0, request.Page, 0, pageSize, [], []), null);
 
         var correction = await FindCorrectionAsync(index, request, parsedQuery);
         var isCorrected =
@@ -44,7 +52,7 @@ internal static class QueryRunner
         if (isCorrected)
             parsedQuery = correction!.Value.Query;
         var (query, isPartial) = await ChooseQueryAsync(index, parsedQuery, request.Order);
-        var found = await RankAsync(
+        var (found, next) = await RankAsync(
             index,
             ApplyFilters(query, request, parsedQuery),
             parsedQuery,
@@ -52,7 +60,7 @@ internal static class QueryRunner
             now,
             pageSize
         );
-        return new SearchResponse(
+        var response = new SearchResponse(
             request.Query,
             found.Total,
             request.Page,
@@ -68,6 +76,7 @@ internal static class QueryRunner
                 ? await index.CountAsync(ApplyFilters(parsedQuery.CreateQuery(all: true), request, parsedQuery))
                 : null,
         };
+        return (response, next);
     }
 
     private static Task<ParsedQuery> ParseAsync(IIndexView index, string query) =>
@@ -77,7 +86,7 @@ internal static class QueryRunner
         await index.CountAsync(query, enough: 1) > 0;
 
     // The hits of the requested page, and the counts of all.
-    private static async Task<RankedHits> RankAsync(
+    private static async Task<(RankedHits Page, SearchCursor? Next)> RankAsync(
         IIndexView index,
         ArticleQuery query,
         ParsedQuery parsedQuery,
@@ -88,21 +97,31 @@ internal static class QueryRunner
     {
         var isRanked = request.Order == SearchOrder.Relevance;
         var firstHit = request.Skipped ?? (request.Page - 1) * pageSize;
-        var rescoreQuery = isRanked && firstHit < RescoredCount ? parsedQuery.CreateRescoreQuery() : null;
-        var found = await index.RankAsync(
-            query,
-            new Ranking(
-                Math.Max(firstHit + pageSize, rescoreQuery is null ? 0 : RescoredCount),
-                request.Order,
-                isRanked ? RaiseRecent(now) : null,
-                CountsAll: true
-            )
-        );
-        var hits =
-            rescoreQuery is null || found.Hits.Count < 2
-                ? found.Hits
-                : await RescoreAsync(index, found.Hits, rescoreQuery);
-        return found with { Hits = [.. hits.Skip(firstHit).Take(pageSize)] };
+        // The hit of a cursor may have moved into the rescored ones.
+        var isRescored = isRanked && (firstHit < RescoredCount || request.After is not null);
+        var rescoreQuery = isRescored ? parsedQuery.CreateRescoreQuery() : null;
+        var count = Math.Max(firstHit + pageSize, rescoreQuery is null ? 0 : RescoredCount);
+        while (true)
+        {
+            var recency = isRanked ? RaiseRecent(now) : null;
+            var found = await index.RankAsync(query, new Ranking(count, request.Order, recency, CountsAll: true));
+            List<IndexHit> hits =
+            [
+                .. rescoreQuery is null || found.Hits.Count < 2
+                    ? found.Hits
+                    : await RescoreAsync(index, found.Hits, rescoreQuery),
+            ];
+            var start = request.After?.CountPassed(hits, request.Order) ?? firstHit;
+            var end = start + pageSize;
+            var reachable = Math.Min(found.Total, SearchRequest.MaxHits);
+            if (end <= count || count >= reachable)
+            {
+                var next = end < reachable ? SearchCursor.Create([.. hits.Take(end)], now) : null;
+                return (found with { Hits = [.. hits.Take(start..end)] }, next);
+            }
+            // New articles have pushed the page further down.
+            count = Math.Min(count * 2, SearchRequest.MaxHits);
+        }
     }
 
     // An article of today counts half as much again as an old one with the same words, one of two weeks ago a quarter.

@@ -52,7 +52,7 @@ internal static class SearchApi
         var api = routes.MapGroup("/api/search").ApplyConventions();
         api.MapGet("", FindAsync)
             .Paged(
-                new StorePaging(SearchRequest.PageSize, MaxLimit: 50, StorePaging.Number)
+                new StorePaging(SearchRequest.PageSize, MaxLimit: 50, SearchCursor.Pattern)
                 {
                     HasNextField = false,
                     AcceptsAnyLimit = true,
@@ -91,7 +91,8 @@ internal static class SearchApi
         var request = SearchRequest.Parse(context.Request.Query);
         if (!request.Ok)
             return Reject(request.Problem);
-        var skipped = page.AfterNumber ?? (request.Value.Page - 1) * page.Limit;
+        var after = page.After is null ? null : SearchCursor.Parse(page.After);
+        var skipped = after?.Skipped ?? (request.Value.Page - 1) * page.Limit;
         if (skipped >= SearchRequest.MaxHits)
             return Reject(
                 new Problem(
@@ -105,11 +106,16 @@ internal static class SearchApi
             var section = request.Value.Section is { } path
                 ? TermAddress.ResolveSection(site.Value, Uri.UnescapeDataString(path).Trim('/'))
                 : null;
-            var asked = request.Value with { Section = section, Page = skipped / page.Limit + 1, Skipped = skipped };
+            var asked = request.Value with
+            {
+                Section = section,
+                Page = skipped / page.Limit + 1,
+                Skipped = skipped,
+                After = after,
+            };
             var size = Math.Min(page.Limit, SearchRequest.MaxHits - skipped);
-            var response = await index.FindAsync(asked, time.GetUtcNow(), size);
-            if (skipped + size < Math.Min(response.Total, SearchRequest.MaxHits))
-                page.LinkTo($"{skipped + size}");
+            var (response, next) = await index.FindPageAsync(asked, after?.Now ?? time.GetUtcNow(), size);
+            page.LinkTo(next?.Format());
             SiteMetrics.SearchDuration.Record(
                 Stopwatch.GetElapsedTime(start).TotalSeconds,
                 new KeyValuePair<string, object?>("found", response.Total > 0 ? "some" : "none")

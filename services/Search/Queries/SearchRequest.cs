@@ -28,6 +28,9 @@ internal sealed record SearchRequest(
     /// <summary>The number of hits before the first one to return; null for those of the pages before.</summary>
     public int? Skipped { get; init; }
 
+    /// <summary>The end of the page before, which takes the place of that number.</summary>
+    public SearchCursor? After { get; init; }
+
     /// <summary>Parses the query string. The problem says what to change.</summary>
     public static Result<SearchRequest> Parse(IQueryCollection parameters)
     {
