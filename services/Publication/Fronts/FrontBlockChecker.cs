@@ -35,6 +35,8 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             var block = Read(sent ?? new(), blocks, known);
             if (block.Ok)
                 block = await FindArticlesAsync(block.Value, known, sections, cancellation);
+            if (block is { Ok: true, Value.Table: not null })
+                block = await FindTableAsync(block.Value, known, sections, cancellation);
             if (!block.Ok)
                 return block.Problem.Prefix($"blocks[{index}].").At($"blocks[{index}]");
             blocks.Add(block.Value);
@@ -56,6 +58,7 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             Count = sent.Count ?? (source == BlockSource.Chosen ? FrontBlock.MaxCount : FrontBlock.DefaultCount),
             Layout = PlainText.ToLine(sent.Layout),
             Table = sent.Table,
+            TableId = sent.Table is null ? null : sent.TableId,
             ArticleIds = [.. (sent.ArticleIds ?? []).Select(id => id ?? "")],
         };
         if (source is BlockSource.Signup or BlockSource.Sponsor && above.Exists(other => other.Source == source))
@@ -127,6 +130,30 @@ internal sealed class FrontBlockChecker(FrontSlotChecker slots, FrontReporter re
             ids[index] = article.Value.Id;
         }
         return block with { ArticleIds = [.. ids.Distinct()] };
+    }
+
+    private async Task<Result<FrontBlock>> FindTableAsync(
+        FrontBlock block,
+        List<FrontBlock> known,
+        string? sections,
+        CancellationToken cancellation
+    )
+    {
+        var same = known.Find(other =>
+            other.Table == block.Table
+            && other.ArticleIds.SequenceEqual(block.ArticleIds)
+            && (block.TableId is null || block.TableId == (other.TableId ?? other.Table))
+        );
+        if (same is not null)
+            return block with { TableId = same.TableId };
+        var article = await slots.FindArticleAsync(block.ArticleIds[0], sections, cancellation);
+        return article.Then<FrontBlock>(found =>
+        {
+            var tables = ArticleTable.List(found.Body, found.TableIds);
+            // A number beyond the last table names one that is yet to come.
+            var id = tables.ElementAtOrDefault(block.Table!.Value - 1)?.Id;
+            return block with { TableId = id == block.Table ? null : id };
+        });
     }
 
     private async Task<Result<List<FrontBlock>>> CheckLayoutsAsync(

@@ -35,4 +35,10 @@ internal sealed record FrontBlockRequest
     /// while that story is not public, is restricted or retracted, or lacks the table.
     /// </summary>
     public int? Table { get; init; }
+
+    /// <summary>
+    /// The id of that table, as the front has it. A block that is sent again stays with its table, even if that has
+    /// another number by now. A different id, or number, chooses anew by the number.
+    /// </summary>
+    public int? TableId { get; init; }
 }

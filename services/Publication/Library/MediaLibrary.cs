@@ -159,7 +159,7 @@ internal sealed class MediaLibrary(
         return used;
     }
 
-    /// <summary>Forgets a picture that was killed or erased, and takes it out of static pages and sponsors.</summary>
+    /// <summary>Forgets a file that was killed or deleted, and takes it out of static pages and sponsors.</summary>
     public async Task RemoveAsync(string id, CancellationToken cancellation)
     {
         foreach (var row in await FindRecordsAsync(id, cancellation))
@@ -167,7 +167,7 @@ internal sealed class MediaLibrary(
                 await store.UpdateAsync<StaticPage>(
                     row.Kind,
                     row.ToRecord().Key,
-                    page => RemovePicture(page, id),
+                    page => RemoveLinks(RemovePicture(page, id), id),
                     cancellation
                 );
             else if (row.Kind == SiteRecordKinds.Sponsor)
@@ -180,6 +180,9 @@ internal sealed class MediaLibrary(
         await catalog.RemoveAsync(id, cancellation);
         await store.UpdateAsync<PictureRule>(SiteRecordKinds.Picture, id, _ => null, cancellation);
     }
+
+    private static StaticPage? RemoveLinks(StaticPage? page, string id) =>
+        page is null ? null : page with { Body = LinkedDocument.RemoveLinks(page.Body, id) };
 
     private static StaticPage? RemovePicture(StaticPage? page, string id) =>
         page?.Pictures.Where(picture => picture.MediaId == id).ToList() is [_, ..] removed

@@ -77,7 +77,8 @@ internal static class RecordingsApi
             .Audit("media.deleted")
             .WithSummary("Delete a video, an audio file or a document, also if articles use it")
             .WithDescription(
-                "This cannot be undone. `DELETE /api/media/{id}` deletes a file only if nothing uses it. A key with a "
+                "Its players and links leave all articles, posts and pages. This cannot be undone. "
+                    + "`DELETE /api/media/{id}` deletes a file only if nothing uses it. A key with a "
                     + "section limit needs access to all articles that use the file."
             )
             .ProducesProblem(404)
@@ -148,7 +149,7 @@ internal static class RecordingsApi
             problem is null or { Status: StatusCodes.Status404NotFound }
             && await catalog.FindAsync(id, cancellation) is { Kind: not MediaKind.Picture }
         )
-            await catalog.RemoveAsync(id, cancellation);
+            await library.RemoveAsync(id, cancellation);
         return problem is null ? TypedResults.NoContent() : problem.ToHttpResult();
     }
 }

@@ -67,6 +67,9 @@ internal abstract record ArticleCommand
 
     public sealed record RemovePicture(string MediumId, string? By) : ArticleCommand;
 
+    /// <summary>Takes out a video, an audio file or a document that is being deleted.</summary>
+    public sealed record RemoveFile(string MediumId) : ArticleCommand;
+
     /// <summary>The files of an uploaded recording have changed. Null means that it was deleted.</summary>
     public sealed record FollowRecording(string RecordingId, Playback? Playback) : ArticleCommand;
 

@@ -50,9 +50,47 @@ internal static partial class ArticleComparison
         && !ArticleMerge.IsPictureReplaced(a, b)
         && SerializeMessage(a) == SerializeMessage(b);
 
+    /// <summary>
+    /// Whether a change is only housekeeping: filing, access, layout, metadata, and the site's own copies of files.
+    /// Readers would look in vain for news in it.
+    /// </summary>
+    public static bool IsHousekeeping(Article before, Article after) =>
+        (after.Urgency != 1 || before.Urgency == 1)
+        && !ArticleMerge.IsPictureReplaced(before, after)
+        && HasSameContent(SelectStory(before), SelectStory(after));
+
     /// <summary>Whether a source gives a copy a time of change of its own, later than a known one.</summary>
     public static bool IsRedated(Article copy, DateTimeOffset known) =>
         copy.Updated > known && copy.Updated > copy.FirstPublished;
+
+    private static Article SelectStory(Article article)
+    {
+        var own = LocalPictures.RemoveFrom(Playbacks.Set(article, _ => null));
+        return new()
+        {
+            Id = own.Id,
+            Status = own.Status,
+            Kill = own.Kill,
+            Embargo = own.Embargo,
+            FirstPublished = own.FirstPublished,
+            Updated = default,
+            Language = "",
+            Section = [],
+            Source = new() { Id = null, Name = "" },
+            Headline = own.Headline,
+            Standfirst = own.Standfirst,
+            KeyPoints = own.KeyPoints,
+            Bylines = own.Bylines,
+            Dateline = own.Dateline,
+            SponsoredBy = own.SponsoredBy,
+            Body = Paywall.RemoveMarker(own.Body).Replace("\n", "", StringComparison.Ordinal),
+            Pictures = [.. own.Pictures.Where(picture => !EmptyLead.Matches(picture))],
+            Videos = own.Videos,
+            Audio = own.Audio,
+            LiveEnded = own.LiveEnded,
+            Notes = own.Notes,
+        };
+    }
 
     private static string SerializeMessage(Article article)
     {
@@ -132,7 +170,9 @@ internal static partial class ArticleComparison
                 Edition = null,
                 SectionPath = null,
                 Documents = null,
+                TableIds = null,
                 Updated = default,
+                Refiled = null,
                 Names = [],
                 Source = article.Source with { Id = null },
             },

@@ -144,6 +144,7 @@ internal static class ArticleDecision
             TakeProposal(var id, var by, var time) => CopyProposals.Accept(stored, id, by, now, time),
             IgnoreProposal(var id) => CopyProposals.Ignore(stored, id),
             RemovePicture(var id, var by) => ArticleOrders.RemovePicture(stored, id, by),
+            RemoveFile(var id) => ArticleOrders.RemoveFile(stored, id),
             LinkStory(var story) => stored.Change(
                 stored.Article with
                 {

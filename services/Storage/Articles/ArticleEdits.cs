@@ -76,13 +76,10 @@ internal static class ArticleEdits
             return current;
         // An alert about an agency's story must not stop its updates.
         var isAlertOnly = merged.Alert != before.Alert && HasSame(before with { Alert = merged.Alert });
-        var arranged = before with { Template = merged.Template, RelatedIds = merged.RelatedIds, Alert = merged.Alert };
-        // Readers would look for a change in the story.
-        var isLayoutOnly = !isSame && HasSame(arranged);
         return (change.IsDesk && !isAlertOnly ? KeepByDesk(current, now) : current).Change(
             merged with
             {
-                Updated = now > merged.Updated && !isLayoutOnly ? now : merged.Updated,
+                Updated = now > merged.Updated ? now : merged.Updated,
             },
             change.By,
             change.Note

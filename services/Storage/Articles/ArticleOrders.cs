@@ -74,16 +74,33 @@ internal static class ArticleOrders
             );
 
     /// <summary>The article without a picture, also in its plans and in the copies beside it.</summary>
-    public static StoredArticle RemovePicture(StoredArticle current, string id, string? by)
-    {
-        return current.Change(Remove(current.Article), by, "A picture was killed") with
-        {
-            Plans = [.. current.Plans.Select(plan => plan with { From = Remove(plan.From), To = Remove(plan.To) })],
-            Others = [.. current.Others.Select(other => other with { Article = Remove(other.Article) })],
-        };
+    public static StoredArticle RemovePicture(StoredArticle current, string id, string? by) =>
+        ChangeAllTexts(current, by, "A picture was killed", article =>
+            ArticlePictures.Remove(article, picture => picture.MediaId == id)
+        );
 
-        Article Remove(Article from) => ArticlePictures.Remove(from, picture => picture.MediaId == id);
-    }
+    public static StoredArticle RemoveFile(StoredArticle current, string id) =>
+        ChangeAllTexts(current, null, "A file was deleted", article =>
+            article with
+            {
+                Body = LinkedDocument.RemoveLinks(article.Body, id),
+                Videos = [.. article.Videos.Where(video => video.MediaId != id)],
+                Audio = [.. article.Audio.Where(file => file.MediaId != id)],
+            }
+        );
+
+    // Scheduled changes and other sources' copies would otherwise bring the file back.
+    private static StoredArticle ChangeAllTexts(
+        StoredArticle current,
+        string? by,
+        string note,
+        Func<Article, Article> change
+    ) =>
+        current.Change(change(current.Article), by, note) with
+        {
+            Plans = [.. current.Plans.Select(plan => plan with { From = change(plan.From), To = change(plan.To) })],
+            Others = [.. current.Others.Select(other => other with { Article = change(other.Article) })],
+        };
 
     private static StoredArticle SetKill(StoredArticle current, ArticleOrdered order, DateTimeOffset now)
     {

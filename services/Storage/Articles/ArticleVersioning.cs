@@ -33,6 +33,10 @@ internal static class ArticleVersioning
             Article = TranslationRetraction.Inherit(current?.Article, wanted.Article, command?.OriginalState?.Article),
         };
         wanted = wanted with { Article = PlacedRecordings.AddUploads(wanted.Article, site.IsOwnUrl) };
+        // The story that came with a former original is not this translation's any more.
+        var isRelinked = current?.Article.TranslationOf is { } link && wanted.Article.TranslationOf?.Id != link.Id;
+        if (isRelinked && StoryNames.IsGenerated(wanted.Article.Story))
+            wanted = wanted with { Article = wanted.Article with { Story = null } };
         // No sender decides these, so their absence from a copy or an edit is no change.
         if (command is not ArticleCommand.FollowRecording)
             wanted = wanted with
@@ -64,6 +68,7 @@ internal static class ArticleVersioning
             ),
         };
         next = next with { Article = article, Revision = (current?.Revision ?? 0) + 1 };
+        next = TableIdentities.Assign(current, next);
         next = MarkPublication(current, current is null ? next : ChooseVersion(current, next, now), releaseTime);
         next = TranslationHold.Record(current, next, command, now);
         next = OmittedEmbargo.Record(current, next, command, site, now);
@@ -121,6 +126,10 @@ internal static class ArticleVersioning
             before,
             StoryNames.IsGenerated(after.Story) ? after with { Story = before.Story } : after
         );
+        if (current.WasPublic && ArticleComparison.IsHousekeeping(before, after))
+            after = after with { Updated = before.Updated, Refiled = changes.Count > 0 ? now : before.Refiled };
+        else
+            after = after with { Refiled = null };
         var isEdited =
             changes.Count > 0
             || (before.Updated, before.Embargo, before.Kill) != (after.Updated, after.Embargo, after.Kill);

@@ -97,6 +97,7 @@ internal static class DeskRoutes
         string id,
         ArticleEdit edit,
         ArticleEditor editor,
+        StoryLinker stories,
         SiteRecords records,
         IArticleStore store,
         TimeProvider time,
@@ -126,6 +127,12 @@ internal static class DeskRoutes
         var copies = DescribeCopies(records, before.Article, report.Plan is null ? after.Article : edit.Article, time);
         var restrictions = RestrictionRules.Describe(before.Article, after.Article, edit.Article);
         var release = await ReleaseNotices.ListAsync(before, after, store, editor, time.Now(), cancellation);
+        if (after.Article is { TranslationOf: not null, Story: null })
+        {
+            var linked = await stories.LinkAsync(after, cancellation);
+            await editor.TryAnnounceAsync(linked, after, cancellation);
+            after = linked;
+        }
         return TypedResults.Ok(
             ToState(after, time.Now()) with
             {

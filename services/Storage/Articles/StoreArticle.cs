@@ -143,6 +143,7 @@ internal sealed class StoreArticle(
             var linked =
                 current is { Announced: true }
                 && current.Article.Status == next.Article.Status
+                && current.Article.TranslationOf == next.Article.TranslationOf
                 && current.Bands.SequenceEqual(next.Bands)
                     ? next
                     : await storyLinker.LinkAsync(next, cancellation);

@@ -133,6 +133,12 @@ internal sealed record StoredArticle : ExtensibleRecord
     /// <summary>The last version that changed the notes, or what readers read, see or hear; null if none did.</summary>
     public int? TextVersion { get; init; }
 
+    /// <summary>The highest id that one of its tables has had; null if its text has not changed with tables.</summary>
+    public int? LastTableId { get; init; }
+
+    /// <summary>The ids of tables that were taken out and may come back, by a hash of their caption or labels.</summary>
+    public Dictionary<string, int>? RemovedTables { get; init; }
+
     /// <summary>
     /// Media ids of members' pictures that the restricted article no longer has. A draft or a later request may bring
     /// one back in the first place.

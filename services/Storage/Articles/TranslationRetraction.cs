@@ -61,7 +61,7 @@ internal static class TranslationRetraction
     /// <summary>Tells the sender of a translation that it will be retracted; null if it will not.</summary>
     public static string? Describe(Article? before, Article after, Article sent) =>
         after.IsRetracted() && !sent.IsRetracted() && before?.IsRetracted() != true
-            ? "notes: the original is retracted, so the translation gets its retraction."
+            ? "The original is retracted, so the translation gets its retraction."
             : null;
 
     // The changed paragraphs and the version are the original's own.

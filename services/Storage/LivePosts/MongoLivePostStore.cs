@@ -87,7 +87,19 @@ internal sealed class MongoLivePostStore : ILivePostStore
         );
 
     public Task<IReadOnlyList<StoredLivePost>> FindByMediumAsync(string mediumId, CancellationToken cancellation) =>
-        ReadAsync(posts.Find(new BsonDocument("post.pictures.mediaId", mediumId)), cancellation);
+        ReadAsync(
+            posts.Find(
+                new BsonDocument(
+                    "$or",
+                    new BsonArray
+                    {
+                        new BsonDocument("post.pictures.mediaId", mediumId),
+                        new BsonDocument("documents.mediaId", mediumId),
+                    }
+                )
+            ),
+            cancellation
+        );
 
     public Task<IReadOnlyList<StoredLivePost>> FindUnannouncedAsync(
         DateTimeOffset storedBefore,

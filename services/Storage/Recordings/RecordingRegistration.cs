@@ -33,6 +33,7 @@ internal static class RecordingRegistration
                 provider.GetRequiredService<Lazy<IMongoDatabase>>().Value
             ));
         services.AddSingleton<RecordingStore>().AddSingleton<UploadStore>().AddSingleton<RecordingRemover>();
+        services.AddSingleton<FileUnlinker>();
         services.AddSingleton<ConversionQueue>().AddSingleton<ConversionFiles>().AddSingleton<PlaybackReader>();
         services.AddSingleton<OriginalKill>().AddSingleton<Reconverter>().AddSingleton<ArchiveRecovery>();
         services.AddJob<OriginalStore>(

@@ -90,14 +90,15 @@ internal static class RecordingRoutes
         string id,
         RecordingStore store,
         RecordingRemover remover,
-        RecordingFollower follower,
+        FileUnlinker unlinker,
         CancellationToken cancellation
     )
     {
         if (!Rendition.IsMediumId(id) || await store.FindAnyAsync(id, cancellation) is null)
             return Results.Problem("There is no such recording.", statusCode: StatusCodes.Status404NotFound);
-        await remover.RemoveAsync(id, cancellation);
-        await follower.UpdateArticlesAsync(id, cancellation);
+        // First, because a request that is repeated after a failure no longer finds a deleted file.
+        await unlinker.UnlinkAsync(id, cancellation);
+        await remover.RemoveAsync(id, CancellationToken.None);
         return Results.NoContent();
     }
 }

@@ -108,6 +108,7 @@ public sealed class EventFormatTests
         Topics = ["mayors"],
         FirstPublished = Noon.AddHours(-2),
         Updated = Noon.AddHours(-1),
+        Refiled = Noon,
         Embargo = Noon.AddHours(-3),
         Expires = Noon.AddDays(1),
         Urgency = 3,
@@ -131,6 +132,7 @@ public sealed class EventFormatTests
             At = Noon,
         },
         Documents = [new() { MediaId = new('b', 32) }],
+        TableIds = [2],
         Pin = 1,
         PinnedUntil = Noon.AddHours(5),
         Notes =

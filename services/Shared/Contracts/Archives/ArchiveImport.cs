@@ -54,6 +54,9 @@ public sealed record ArchiveImport : ExtensibleRecord
     /// <summary>Time at which it was done, failed or was cancelled; absent until then.</summary>
     public DateTimeOffset? Ended { get; init; }
 
+    /// <summary>Time until which the media that it misses can be fetched again; absent if it misses none.</summary>
+    public DateTimeOffset? RetryUntil { get; init; }
+
     /// <summary>Entries and media files that are finished in this state.</summary>
     public int Progress { get; init; }
 
@@ -96,6 +99,11 @@ public sealed record ArchiveImport : ExtensibleRecord
                 $"{found}\nThe import is {State}: posts and pages added {Counts.Added:N0}, "
                     + $"updated {Counts.Updated:N0}, left alone {Counts.Skipped:N0}; "
                     + $"media files stored {Counts.MediaStored:N0}."
-            );
+            )
+                + (
+                    RetryUntil is null
+                        ? ""
+                        : "\nSome media files are missing. Keep the old site running, and import again."
+                );
     }
 }

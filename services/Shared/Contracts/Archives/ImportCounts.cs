@@ -12,6 +12,9 @@ public sealed record ImportCounts : ExtensibleRecord
     /// <summary>Posts that become drafts in the newsroom.</summary>
     public int Drafts { get; init; }
 
+    /// <summary>Posts from the old site's trash, which go to the newsroom's bin.</summary>
+    public int Binned { get; init; }
+
     /// <summary>Private, paid and doubtful texts, which go to the review queue.</summary>
     public int Review { get; init; }
 

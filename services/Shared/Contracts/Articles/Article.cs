@@ -72,9 +72,14 @@ public sealed record Article : ExtensibleRecord
     public required DateTimeOffset FirstPublished { get; init; }
 
     /// <summary>
-    /// Time at which its source last changed it. Of two copies, the one with the later time is newer.
+    /// Time at which the story last changed. Of two copies, the one with the later time is newer.
     /// </summary>
     public required DateTimeOffset Updated { get; init; }
+
+    /// <summary>
+    /// Time of the last housekeeping since <see cref="Updated"/>, such as a new topic; absent if there was none.
+    /// </summary>
+    public DateTimeOffset? Refiled { get; init; }
 
     /// <summary>End of the embargo, if the source has set one. The article must not be shown earlier.</summary>
     public DateTimeOffset? Embargo { get; init; }
@@ -154,6 +159,11 @@ public sealed record Article : ExtensibleRecord
 
     /// <summary>The uploaded documents that the body links to; absent if none. Storage lists them.</summary>
     public IReadOnlyList<LinkedDocument>? Documents { get; init; }
+
+    /// <summary>
+    /// The ids of the body's tables, in their order; absent while they are 1, 2, 3 and so on. Storage gives them.
+    /// </summary>
+    public IReadOnlyList<int>? TableIds { get; init; }
 
     /// <summary>Its pinned place at the top of the home page, from 1; absent if it is not pinned.</summary>
     public int? Pin { get; init; }

@@ -14,4 +14,10 @@ public enum PageVariant
 
     /// <summary>The teaser for readers who are signed in, but lack the tier.</summary>
     SignedIn,
+
+    /// <summary>The whole article for somebody with a gift link, who cannot give it on.</summary>
+    Gift,
+
+    /// <summary>The teaser, with the notice that the gift link has ended.</summary>
+    EndedGift,
 }

@@ -27,6 +27,21 @@ public sealed partial record LinkedDocument : ExtensibleRecord
     public static IReadOnlyList<LinkedDocument>? FromIds(IEnumerable<string> ids) =>
         ids.Select(id => new LinkedDocument { MediaId = id }).ToList() is [_, ..] files ? files : null;
 
+    /// <summary>
+    /// A cleaned body without its links to a file. Their words stay within a sentence. A paragraph that has nothing
+    /// else, such as the place of a player, goes with the link.
+    /// </summary>
+    public static string RemoveLinks(string body, string id) =>
+        WholeLink().Replace(body, link => link.Groups["id"].Value == id ? link.Groups["words"].Value : link.Value);
+
+    [GeneratedRegex(
+        "<p(?: [^<>]*)?><a href=\"[^\"]*/media/(?<id>[0-9a-f]{32})/[^<>]*>(?:(?!</a>).)*</a> ?</p>"
+            + "|<a href=\"[^\"]*/media/(?<id>[0-9a-f]{32})/[^<>]*>(?<words>(?:(?!</a>).)*)</a>",
+        RegexOptions.Singleline,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex WholeLink();
+
     [GeneratedRegex(
         "<a href=\"https?://[^/\"]+(?<path>/media/(?<id>[0-9a-f]{32})/[^/\".]+\\.(?<extension>[a-z0-9]+))[\"?#]",
         RegexOptions.None,

@@ -33,6 +33,12 @@ public sealed record FrontBlock : ExtensibleRecord
     /// <summary>The number, from 1, of a table of the one chosen story. The block then shows it, or its chart.</summary>
     public int? Table { get; init; }
 
+    /// <summary>
+    /// The id of the table that had this number when it was chosen. The block stays with it. If absent, the id is the
+    /// number.
+    /// </summary>
+    public int? TableId { get; init; }
+
     /// <summary>Ids of the stories that editors have picked for some blocks.</summary>
     public static HashSet<string> ListPicked(IEnumerable<FrontBlock> blocks) =>
         [.. blocks.Where(block => block.HasStories()).SelectMany(block => block.ArticleIds.Take(block.Count))];
@@ -62,7 +68,7 @@ public sealed record FrontBlock : ExtensibleRecord
     public bool Equals(FrontBlock? other) =>
         other is not null
         && (Source, Name, Title, Count, Layout) == (other.Source, other.Name, other.Title, other.Count, other.Layout)
-        && Table == other.Table
+        && (Table, TableId) == (other.Table, other.TableId)
         && ArticleIds.SequenceEqual(other.ArticleIds);
 
     public override int GetHashCode() => HashCode.Combine(Source, Name);
