@@ -101,7 +101,10 @@ internal sealed class SettingsRules(
     public Result<SiteSettings> Check(SiteSettings stored) =>
         SettingsValidator.FindProblem(fixedSettings.RemoveFrom(stored), GetEffective(stored)) is { } problem
             ? problem
-            : stored;
+            : stored with
+            {
+                TimeZone = TimeZoneIds.Find(stored.TimeZone) ?? stored.TimeZone,
+            };
 
     /// <summary>The differences between the values that apply with two stored ones.</summary>
     public IReadOnlyList<SettingChange> ListChanges(SiteSettings stored, SiteSettings next)

@@ -92,7 +92,7 @@ internal static class SettingsValidator
         );
 
     private static Problem? CheckZone(string? zone) =>
-        zone is null || TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _)
+        zone is null || TimeZoneIds.Find(zone) is not null
             ? null
             : new Problem($"there is no time zone '{zone}'; give a name like Europe/Paris.").WithCode("timeZone");
 

@@ -75,7 +75,11 @@ public sealed partial class SiteOptions : IValidatableObject
     /// browser, a script converts times to the reader's own zone.
     /// </summary>
     [Required]
-    public string TimeZone { get; set; } = "UTC";
+    public string TimeZone
+    {
+        get;
+        set => field = TimeZoneIds.Find(value) ?? value;
+    } = "UTC";
 
     /// <summary>
     /// SVG, PNG or WebP file that replaces the name on the masthead. A relative path starts at the folder of the

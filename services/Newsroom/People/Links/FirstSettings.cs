@@ -39,7 +39,7 @@ internal sealed class FirstSettings(IngestionClientFactory clients, AuditLog aud
         if (changes.Count == 0)
             return null;
         var zone = (string?)changes["timeZone"];
-        if (zone is not null && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
+        if (zone is not null && TimeZoneIds.Find(zone) is null)
             return new Problem(text["join.badZone"]).At("site.timeZone");
 
         if (await FindForNewSiteAsync() is { } current)

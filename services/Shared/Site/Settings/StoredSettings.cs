@@ -77,7 +77,7 @@ public sealed record StoredSettings(SiteSettings Values)
         site.Uploads = (values.Logo is null ? null : Logo, values.Icon is null ? null : Icon);
 
         // The values were valid when they were saved. Another machine, or a later configuration, must still start.
-        if (values.TimeZone is { } zone && TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
+        if (TimeZoneIds.Find(values.TimeZone) is { } zone)
             site.TimeZone = zone;
         if (values.Language is { } language && (values.Editions is not null || !site.Editions.Exists(Has(language))))
             site.Language = language;
