@@ -15,7 +15,7 @@ internal sealed class RestrictedPages(PageCache cache, AccessCache access, Clien
     public async ValueTask<CacheResult?> ChooseAsync(HttpContext context, string target, CacheResult teaser)
     {
         var isUnchecked = false;
-        var isSignedIn = false;
+        var refusal = PageVariant.Teaser;
         foreach (var query in new[] { ReadSession(context.Request), ReadGift(context.Request) })
         {
             if (query is null)
@@ -28,17 +28,20 @@ internal sealed class RestrictedPages(PageCache cache, AccessCache access, Clien
                 held = await access.RenewAsync(query);
             }
             isUnchecked |= held is null;
-            isSignedIn |= query.Session is not null && held?.Levels is [_, ..];
+            if (query.Session is not null && held?.Levels is [_, ..])
+                refusal = PageVariant.SignedIn;
+            if (query.Gift is not null && held?.Levels is [])
+                refusal = PageVariant.EndedGift;
             if (!Opens(held, teaser.Page))
                 continue;
-            var whole = await GetAsync(context, PageVariant.Whole, target);
+            var whole = await GetAsync(context, query.Gift is null ? PageVariant.Whole : PageVariant.Gift, target);
             // The whole page may be newer than the teaser, and admit fewer readers.
             if (whole is not { } found || Opens(held, found.Page))
                 return whole;
         }
         if (isUnchecked)
             return await GetAsync(context, PageVariant.Outage, target);
-        var offer = isSignedIn ? await GetAsync(context, PageVariant.SignedIn, target) : null;
+        var offer = refusal == PageVariant.Teaser ? null : await GetAsync(context, refusal, target);
         return offer?.Page?.RestrictedTo is null ? teaser : offer;
     }
 

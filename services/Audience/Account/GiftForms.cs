@@ -6,15 +6,21 @@ namespace Broadsheet.Audience.Account;
 /// <summary>The page on which a member makes a gift link.</summary>
 internal sealed class GiftForms(Visitor visitor, GiftLinks gifts)
 {
-    public Task<IResult> ShowAsync(AccountNotice? notice = null) =>
-        visitor.Visit.Article is { } id
-            ? visitor.ShowAsync(
-                visitor.CreateView(AccountStep.Gift, notice) with
-                {
-                    Gifts = gifts.ListOpen(visitor.Member).FindAll(gift => gift.ArticleId == id),
-                }
-            )
-            : visitor.ShowMissingAsync();
+    public async Task<IResult> ShowAsync(AccountNotice? notice = null)
+    {
+        if (visitor.Visit.Article is not { } id)
+            return await visitor.ShowMissingAsync();
+        var open = gifts.ListOpen(visitor.Member).FindAll(gift => gift.ArticleId == id);
+        // Nobody is offered a button that would be refused.
+        if (
+            open is []
+            && notice is null
+            && (await visitor.FindStoryAsync()).Value is { } story
+            && !visitor.MayRead(story)
+        )
+            return await visitor.ShowAsync(AccountStep.Join, AccountNotice.NotIncluded);
+        return await visitor.ShowAsync(visitor.CreateView(AccountStep.Gift, notice) with { Gifts = open });
+    }
 
     public async Task<IResult> GiveAsync()
     {

@@ -39,11 +39,17 @@ internal sealed class ThreadReader(DocumentCollection<Comment> comments, ThreadS
         var groups = listed
             .OrderBy(comment => comment.Place, StringComparer.Ordinal)
             .GroupBy(comment => comment.ParentId ?? comment.Id);
+        var missing = groups.Select(group => group.Key).Except(shown.Keys).ToList();
+        var hidden = missing is [] ? [] : await comments.ListAsync(new(Comment.ById.In(missing)), cancellation);
+        var held = hidden
+            .Where(comment => comment.State == CommentState.Held)
+            .Select(comment => comment.Id)
+            .ToHashSet();
         var featured = number == 1 ? await ListFeaturedAsync(query.Article.Id) : [];
         return new(
             thread.Mode,
             (int)thread.Count,
-            [.. groups.Select(group => Nest(group, shown))],
+            [.. groups.Select(group => Nest(group, shown) with { IsWaiting = held.Contains(group.Key) })],
             [.. featured.Select(comment => comment.Show())]
         )
         {

@@ -91,11 +91,15 @@ internal sealed class Statistics(
         );
         return (new(subscribers, deviceCount, joined) { Left = left }, readerCount + deviceCount);
 
-        Task<long> CountJoinedAsync(DateTimeOffset from, DateTimeOffset to) =>
-            readers.CountAsync(
-                Reader.SelectSubscribers(null).And(Reader.ByJoined.AtLeast(from), Reader.ByJoined.LessThan(to)),
-                cancellation
-            );
+        // A subscriber without that time has come with the record, as from a backup of an earlier release.
+        async Task<long> CountJoinedAsync(DateTimeOffset from, DateTimeOffset to)
+        {
+            var dated = new DocumentQuery<Reader>(Reader.BySubscribed.AtLeast(from), Reader.BySubscribed.LessThan(to));
+            var undated = Reader
+                .SelectSubscribers(null)
+                .And(Reader.ByJoined.AtLeast(from), Reader.ByJoined.LessThan(to), Reader.BySubscribed.Is(null));
+            return await readers.CountAsync(dated, cancellation) + await readers.CountAsync(undated, cancellation);
+        }
     }
 
     private async Task<List<DayReadCount>> CountAcceptedAsync(CancellationToken cancellation)

@@ -28,7 +28,7 @@ internal sealed class GiftLinks(
         var stored = await members.ChangeAsync(memberId, known =>
             HasLink(known) || known.Gifts.Count(IsCounted) >= options.Value.GiftsPerMonth
                 ? known
-                : Keep(known, [.. known.Gifts, link])
+                : Keep(known, [.. known.Gifts, link with { Levels = members.ListLevels(known) }])
         );
         return HasLink(stored);
 
@@ -48,7 +48,7 @@ internal sealed class GiftLinks(
         // Comparing hashes takes a time that tells nothing about the secret.
         var (giver, hash) = (await members.FindAsync(token.Split('-')[0]), Secrets.Hash(token));
         return ListOpen(giver).Find(gift => Secrets.Hash(gift.Token) == hash) is { } found
-            ? new(members.ListLevels(giver), found.ArticleId)
+            ? new([.. members.ListLevels(giver).Union(found.Levels ?? [])], found.ArticleId)
             : ReaderAccess.None;
     }
 

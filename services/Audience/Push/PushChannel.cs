@@ -254,9 +254,12 @@ internal sealed class PushChannel(
             {
                 PushServiceClientException { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.Gone } =>
                     MailOutcome.BadAddress,
+                // Microsoft's push service throttles with 406.
                 PushServiceClientException
                 {
-                    StatusCode: HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError
+                    StatusCode: HttpStatusCode.NotAcceptable
+                        or HttpStatusCode.TooManyRequests
+                        or >= HttpStatusCode.InternalServerError
                 } => MailOutcome.Deferred,
                 PushServiceClientException => MailOutcome.Refused,
                 { InnerException: RefusedAddressException } => MailOutcome.BadAddress,

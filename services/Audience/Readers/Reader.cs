@@ -21,6 +21,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public static readonly DocumentField<Reader, string?> BySuppressedIn = new(reader => reader.SuppressedIn);
     public static readonly DocumentField<Reader, string?> BySuppressedFor = new(reader => reader.SuppressedFor);
     public static readonly DocumentField<Reader, DateTimeOffset?> ByLeft = new(reader => reader.Left);
+    public static readonly DocumentField<Reader, DateTimeOffset?> BySubscribed = new(reader => reader.Subscribed);
     public static readonly DocumentField<Reader, DateTimeOffset?> ByMoved = new(reader => reader.Moved);
     public static readonly ListIndex<Reader> ByFormer = new("former", reader =>
         reader.Former.SelectMany(address => new[] { address.Token, address.Id })
@@ -40,6 +41,7 @@ internal sealed record Reader : ExtensibleRecord, IDocument
             [BySuppressedIn],
             [ByLeft],
             [ByMoved],
+            [BySubscribed],
         ],
         Lists = [ByNewsletter, ByMemberAddress, ByFormer],
         Holds = HeldData.Person,
@@ -93,6 +95,9 @@ internal sealed record Reader : ExtensibleRecord, IDocument
     public IReadOnlyList<string> Failures { get; init; } = [];
 
     public int MailsSinceFailure { get; init; }
+
+    /// <summary>Time at which the reader last went from no newsletter to some.</summary>
+    public DateTimeOffset? Subscribed { get; init; }
 
     /// <summary>Time at which the reader last ended a newsletter.</summary>
     public DateTimeOffset? Left { get; init; }

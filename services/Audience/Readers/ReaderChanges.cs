@@ -24,6 +24,8 @@ internal static class ReaderChanges
         if (ReferenceEquals(before, after))
             return reader;
         var changed = Complete(reader with { Choices = after }, choices[0].Origin, now, wording);
+        if (reader.Newsletters == "" && changed.Newsletters != "")
+            changed = changed with { Subscribed = now };
         return reader.ListNewsletters().Except(changed.ListNewsletters()).Any() ? changed with { Left = now } : changed;
     }
 
@@ -72,6 +74,7 @@ internal static class ReaderChanges
             Consents = [.. from.Consents, .. reader.Consents],
             Former = [.. from.Former.TakeLast(MaxFormerAddresses - 1), new(from.Id, from.Token, now)],
             Joined = from.Joined,
+            Subscribed = reader.Subscribed ?? from.Subscribed,
             Moved = now,
         };
         return Complete(joined, ConsentOrigin.Account, now);

@@ -77,7 +77,7 @@ public sealed class TestMember(TestSite site, ScriptedRelay relay, string? email
     public async Task<string> GiveAsync(string articleId)
     {
         var page = await Browser.GetPageAsync(await Browser.SubmitAsync("/_account/gift?article=" + articleId));
-        return Assert.Single(Regex.Matches(page, @"/articles/\w+\?gift=[\w-]+")).Value;
+        return Assert.Single(Regex.Matches(page, @"/articles/\w+\?gift=[\w-]+").Select(link => link.Value).Distinct());
     }
 
     /// <summary>Starts a checkout, and returns its URL.</summary>

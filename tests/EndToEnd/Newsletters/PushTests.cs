@@ -126,11 +126,13 @@ public sealed class PushTests(MailSite site) : MailTestBase(site), IClassFixture
         Assert.Contains("overtaken by newer news: 1", await ReadRowAsync(older));
     }
 
-    [Fact]
-    public async Task Alerts_that_were_all_deferred_arrive_in_order()
+    [Theory]
+    [InlineData(429)]
+    [InlineData(406)]
+    public async Task Alerts_that_were_all_deferred_arrive_in_order(int status)
     {
         await using var device = await SubscribeAsync(Breaking);
-        device.Status = 429;
+        device.Status = status;
         var older = await Letter.PublishAsync(new { urgency = 1 });
         var newer = await Letter.PublishAsync(new { urgency = 1 });
         device.Status = 201;

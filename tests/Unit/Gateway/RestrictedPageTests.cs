@@ -106,7 +106,7 @@ public sealed class RestrictedPageTests : IClassFixture<PaywallGatewayFixture>
     public async Task A_gift_link_opens_only_its_article_and_survives_a_redirect()
     {
         var gift = "?gift=" + Add(Gold with { ArticleId = id });
-        Assert.Matches("(?s)X-Robots-Tag: noindex.*Whole$", await GetAsync(Page + gift));
+        Assert.Matches("(?s)X-Robots-Tag: noindex.*Gift$", await GetAsync(Page + gift));
         Assert.EndsWith("Teaser", await GetAsync("/paid/aaaaaaaaaaaaaaaa" + gift));
         var moved = await GetAsync(Page + "/" + gift);
         Assert.Contains($"Location: {Page}{gift}\r", moved);

@@ -23,4 +23,7 @@ public sealed record ShownComment(string Id, string Name, string? Text)
 
     /// <summary>Whether its author has changed the text since writing it.</summary>
     public bool IsEdited { get; init; }
+
+    /// <summary>Whether its text is missing because it waits for an editor, and not because it was removed.</summary>
+    public bool IsWaiting { get; init; }
 }

@@ -10,5 +10,8 @@ namespace Broadsheet.Site.Members;
 public sealed record GiftLink(string Token, string ArticleId, DateTimeOffset Created, DateTimeOffset End)
     : ExtensibleRecord
 {
+    /// <summary>The access that its giver had then. It lasts as long as the link.</summary>
+    public IReadOnlyList<string>? Levels { get; init; }
+
     public string GetPath() => $"/articles/{ArticleId}?{AccessQuery.GiftParameter}={Token}";
 }
