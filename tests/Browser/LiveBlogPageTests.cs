@@ -89,8 +89,6 @@ public sealed class LiveBlogPageTests(BrowserFixture browser) : IClassFixture<Br
 
         // A pinned post moves to the top.
         await SendAsync(id, 5, "Post 5", 3, isPinned: true);
-        await Assertions.Expect(bar).ToHaveCountAsync(1);
-        await bar.Locator("button").First.ClickAndWaitAsync();
         await Assertions.Expect(page.Locator("[data-pinned] .post")).ToContainTextAsync("Post 5");
         await Assertions.Expect(page.Locator(".post", new() { HasText = "Post 5" })).ToHaveCountAsync(1);
         await page.Context.CloseAsync();

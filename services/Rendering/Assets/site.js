@@ -9,6 +9,7 @@
     { separator } = document.currentScript.dataset;
   const all = (selector, from = document) => [...from.querySelectorAll(selector)];
   const idIn = path => /-([a-z0-9]{16})(\/|$)/.exec(path || '')?.[1];
+  const own = idIn(location.pathname);
   const canonical = document.querySelector('link[rel=canonical]')?.href || location.href;
 
   // Resolves when the browser is idle, or after two seconds: some pages are never idle.
@@ -45,7 +46,7 @@
   const languageOf = element => element.closest('[lang]').lang;
   const tell = async () => {
     // Times in an article's text are the newsroom's words, and times of day belong to the heading above them.
-    for (const element of all('time[datetime]:not(.body *, [data-clock])')) {
+    for (const element of all('time[datetime]:not(.body *, [data-clock]), .newest-post time')) {
       const time = Date.parse(element.dateTime),
         language = languageOf(element),
         age = Date.now() - time;
@@ -54,7 +55,8 @@
         // and key events have only their time.
         const near = age >= 0 && age < 6048e5 && !element.closest('h2, nav') && (await ago(age, language));
         // A new post of a live blog needs no date.
-        if ('exact' in element.dataset)
+        if ('clock' in element.dataset) element.textContent = await clock(time, language);
+        else if ('exact' in element.dataset)
           element.textContent =
             (await (age < 864e5 && element.closest('.posts') ? clock : written)(time, language, element)) +
             (near ? ` ${separator} ` + near.replaceAll(' ', '\u00a0') : '');
@@ -66,7 +68,7 @@
   };
   tell();
   setInterval(() => document.hidden || tell(), 6e4);
-  // Another script has added times to the page.
+  // Another script has added content to the page.
   addEventListener('times', tell);
   // The full date and time as a tooltip.
   document.addEventListener('pointerover', async ({ target }) => {
@@ -170,7 +172,7 @@
   }
 
   // Players, posts and maps of other sites are loaded when the reader asks for them.
-  all('[data-frame]').forEach(button => {
+  const offerFrame = button => {
     button.hidden = false;
     button.onclick = () => {
       const frame = document.createElement('iframe');
@@ -187,22 +189,41 @@
         if (height >= 50) Object.assign(frame.style, { aspectRatio: 'auto', blockSize: Math.min(height, 9000) + 'px' });
       });
     };
-  });
+  };
+  const offerFrames = () => all('[data-frame]').forEach(offerFrame);
+  offerFrames();
+  addEventListener('times', offerFrames);
 
   // Mirrors have the same pages, and their readers must not be reported to another site.
   for (const analytics of all('template[data-origin]'))
     if (analytics.dataset.origin === location.origin) body.append(document.importNode(analytics.content, true));
 
   // Saved articles. Each has a cache of its own with its pictures and the list, so that newer pages do not displace it.
-  const save = document.querySelector('[data-save]'),
-    shelf = 'saved ' + location.pathname;
+  // The cache's name has the article's id. A restricted article can only be removed.
+  const save = document.querySelector('[data-save]');
   if (save && window.caches) {
-    const mark = isSaved => save.setAttribute('aria-pressed', isSaved);
-    save.hidden = false;
-    caches.has(shelf).then(mark);
+    const mark = isSaved => {
+      save.setAttribute('aria-pressed', isSaved);
+      save.hidden = !isSaved && !save.dataset.save;
+    };
+    const listShelves = async () => (await caches.keys()).filter(name => name.includes(own));
+    const unsave = async () => {
+      await Promise.all((await listShelves()).map(name => caches.delete(name)));
+      mark(false);
+    };
+    mark(false);
+    listShelves().then(names => mark(names.length > 0));
     save.onclick = async () => {
-      if (await caches.delete(shelf)) return mark(false);
+      if ((await listShelves()).length) return unsave();
       mark(true);
+      const shelf = await caches.open('saved ' + own);
+      // Offline, the worker's copies serve.
+      const copy = async url => {
+        const answer = await fetch(url).catch(() => caches.match(url, { ignoreVary: true, ignoreSearch: true }));
+        if (!answer?.ok) throw new Error(url);
+        await shelf.put(url, new Response(await answer.blob(), answer));
+      };
+      await copy(location.pathname).catch(unsave);
       // Pictures further down are loaded now: which file a browser takes is known only then.
       const pictures = all(':is([data-story], .story) img');
       await Promise.all(
@@ -212,12 +233,11 @@
         }),
       );
       const files = [
-        location.pathname,
-        save.dataset.save,
         ...all('link[rel=stylesheet]').map(link => link.href),
         ...[...all('script[src]'), ...pictures].map(file => file.currentSrc || file.src),
       ];
-      await (await caches.open(shelf)).addAll(new Set(files)).catch(async () => mark(!(await caches.delete(shelf))));
+      await Promise.allSettled(files.map(copy));
+      await copy(save.dataset.save).catch(() => {});
     };
   }
 
@@ -241,16 +261,20 @@
     choice.onchange();
   }
   all('[data-share-sheet]').forEach(button => {
+    const url = button.dataset.shareSheet;
     button.hidden = !navigator.canShare?.(share);
-    button.onclick = () => navigator.share(share).catch(() => {});
+    button.onclick = () => navigator.share(url ? { url } : share).catch(() => {});
   });
   all('[data-copy]').forEach(button => {
     button.hidden = !navigator.clipboard;
     button.onclick = () =>
-      navigator.clipboard.writeText(share.url).then(() => {
+      navigator.clipboard.writeText(button.dataset.copy || share.url).then(() => {
         button.textContent = copied;
       });
   });
+
+  // The next person at this tab must not find an unsent comment.
+  all('[data-sign-out] form').forEach(form => form.addEventListener('submit', () => sessionStorage.clear()));
 
   // One bar lies over the top of the page, so that no content moves. role=status makes a screen reader finish its
   // sentence first. The bar leaves after a while, unless the reader is at it or it says something about this page.
@@ -258,11 +282,12 @@
   bar.className = 'live';
   bar.setAttribute('role', 'status');
   let timer,
+    line,
     weight = 0;
   const hide = () => {
     clearTimeout(timer);
     weight = 0;
-    bar.replaceChildren();
+    line?.remove();
   };
   const hideLater = () => {
     timer = setTimeout(() => (bar.matches(':hover, :focus-within') ? hideLater() : hide()), 2e4);
@@ -271,8 +296,8 @@
     if (importance < weight) return;
     hide();
     weight = importance;
-    const line = document.createElement('p'),
-      link = document.createElement(!action ? 'span' : action.call ? 'button' : 'a'),
+    line = document.createElement('p');
+    const link = document.createElement(!action ? 'span' : action.call ? 'button' : 'a'),
       button = document.createElement('button');
     link.textContent = text;
     if (action?.call) link.onclick = action;
@@ -286,7 +311,7 @@
     button.setAttribute('aria-label', close);
     button.onclick = hide;
     line.append(before, ' ', link, button);
-    bar.append(line);
+    bar.prepend(line);
     if (importance < 3) hideLater();
   };
 
@@ -311,13 +336,17 @@
 
   // Live updates. data-live names the tags of the page. The server sends changes under these tags, and "sync" if it
   // cannot know what was missed.
-  const own = idIn(location.pathname),
-    waiting = new Set(),
+  const waiting = new Set(),
     forget = async id => {
       for (const name of (await window.caches?.keys()) ?? []) {
-        const cache = await caches.open(name);
+        const cache = await caches.open(name.includes(id) && (await caches.delete(name)) ? 'saved ' + id : name);
         for (const { url } of await cache.keys()) if (url.includes(id)) cache.delete(url);
       }
+    },
+    // Tells the script of a live blog, and the worker, that this article or one of its posts has changed.
+    report = detail => {
+      dispatchEvent(new CustomEvent('live', { detail }));
+      navigator.serviceWorker?.controller?.postMessage({ changed: own });
     };
   let known = +version,
     last = '',
@@ -328,8 +357,10 @@
       forget(id);
       if (id === own) notice(4, '', gone, location.pathname);
     } else if (id === own) {
-      if (version > known) notice(3, updated, note || headline, path, language);
-      known = Math.max(known, version);
+      if (!(version > known)) return;
+      known = version;
+      report();
+      notice(3, updated, note || headline, path, language);
     } else if (kind === 'new' && !document.querySelector(`:is(main, .breaking) a[href$="-${id}"]`)) {
       if (urgent) return notice(2, breaking + ':', headline, path, language);
       waiting.add(id);
@@ -344,13 +375,13 @@
   const sync = async () => {
     // After a restart of the server all open pages reload. A random delay spreads them over four seconds.
     await new Promise(done => setTimeout(done, Math.random() * 4e3));
+    dispatchEvent(new CustomEvent('live'));
     const answer = await fetch(location.href, { cache: 'no-cache' }),
       now = new DOMParser().parseFromString(await answer.text(), 'text/html');
     // Somebody else's block page may have the same status.
     if ([410, 451].includes(answer.status) && now.querySelector('script[data-gone]'))
       return change({ id: own, kind: 'withdrawn', path: location.pathname });
     const script = now.querySelector('script[data-live]')?.dataset;
-    window.showPosts?.(now, notice, hide);
     if (own && script)
       return change({
         id: own,
@@ -380,8 +411,7 @@
     // Posts of a live blog, whose page has a script for them.
     source.addEventListener('post', event => {
       last = event.lastEventId;
-      window.showPost?.(JSON.parse(event.data), notice, hide);
-      tell();
+      report(JSON.parse(event.data));
     });
     source.addEventListener('sync', event => {
       last = event.lastEventId;
@@ -420,30 +450,4 @@
       }, 1e3),
     );
   }
-  const list = document.querySelector('[data-list]');
-  if (list && window.caches)
-    (async () => {
-      const listed = new Set([undefined]),
-        names = (await caches.keys()).filter(name => name.startsWith(list.dataset.list));
-      for (const name of names.reverse())
-        for (const request of (await (await caches.open(name)).keys()).reverse()) {
-          const id = idIn(new URL(request.url).pathname),
-            kept = !listed.has(id) && (await caches.match(request, { ignoreVary: true, cacheName: name }));
-          if (!kept) continue;
-          listed.add(id);
-          // Without its head: the policy of this page does not allow its style.
-          const html = await kept.text(),
-            heading = new DOMParser()
-              .parseFromString(html.slice(html.indexOf('<main')), 'text/html')
-              .querySelector('h1');
-          const item = list.appendChild(document.createElement('li')),
-            link = item.appendChild(document.createElement('a'));
-          Object.assign(link, {
-            href: request.url,
-            textContent: heading.textContent.trim(),
-            lang: heading.closest('[lang]').lang,
-            dir: 'auto',
-          });
-        }
-    })();
 })();

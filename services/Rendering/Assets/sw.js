@@ -9,6 +9,8 @@ const PAGES = 'pages-1',
   // The list of mirrors, and the offline pages with their scripts. Pictures cannot push them out.
   FALLBACK = 'fallback-1',
   MIRRORS = '/_mirrors.json',
+  // The time at which all saved articles were last fetched.
+  SAVED_CHECK = '/_saved.json',
   MIRROR_SECTION = '<section data-mirrors',
   MOST_PAGES = 50,
   MOST_FILES = 250,
@@ -57,6 +59,12 @@ self.addEventListener('message', event =>
     ),
   ),
 );
+// An open page has learnt of a change of its article, or the reader looks at the list of saved ones.
+self.addEventListener('message', event => {
+  const { changed, refreshesSaved } = event.data;
+  if (changed) event.waitUntil(dropPages(changed).then(() => refreshSaved(changed)));
+  if (refreshesSaved) event.waitUntil(refreshSaved().then(() => event.ports[0].postMessage('done')));
+});
 self.addEventListener('message', event => event.ports[0] && event.waitUntil(resume(event.data, event.ports[0])));
 
 // The payload is declarative Web Push, which Safari shows without this worker.
@@ -154,8 +162,6 @@ async function page(event) {
   const headers = new Headers((kept ?? list).headers);
   headers.delete('Content-Length');
   headers.delete('Content-Encoding');
-  // A prefetch of this URL would use up the answer that waits for the reload.
-  headers.delete('Speculation-Rules');
   // Even looking up a mirror's name would show it to the reader's provider.
   headers.set('X-DNS-Prefetch-Control', 'off');
   return new Response(html, { headers });
@@ -174,8 +180,8 @@ async function resume({ waitFor, accept }, port) {
 }
 
 async function findFallback(address) {
-  const kept = (await find(address, PAGES)) ?? (await find(address));
   const { pathname } = new URL(address);
+  const kept = (await find(address, PAGES)) ?? (await find(address)) ?? (await findArticle(idIn(pathname)));
   const list = await findOfflinePage(kept ? languageOf(await kept.clone().text()) : pathname.split('/')[1]);
   const section = list && cutMirrorSection(await list.clone().text());
   const origins = (await readMirrors())?.origins ?? [];
@@ -267,17 +273,77 @@ const listScripts = html => html.split('"').filter(value => value.startsWith('/a
 
 async function keep(address, answer) {
   if (!(await isOwn(answer))) return;
-  const shelf = 'saved ' + new URL(address).pathname;
-  if ([404, 410, 451].includes(answer.status))
-    return Promise.all([caches.delete(shelf), (await caches.open(PAGES)).delete(address)]);
+  const id = idIn(new URL(address).pathname);
+  if (isGone(answer)) {
+    await (await caches.open(PAGES)).delete(address);
+    return id && refreshSaved(id);
+  }
   if (answer.status !== 200 || !isHtml(answer)) return;
   const language = languageOf(await answer.clone().text());
   // Searches, restricted articles and redirects are not worth saving, or must not be saved.
-  if (!answer.redirected && !/no-store/.test(answer.headers.get('Cache-Control'))) {
-    if (await caches.has(shelf)) await (await caches.open(shelf)).put(address, answer.clone());
-    await store(PAGES, MOST_PAGES, address, answer);
-  }
-  await Promise.allSettled([refreshMirrors(), language && refreshOfflinePage(language)]);
+  const isStored = !answer.redirected && !/no-store/.test(answer.headers.get('Cache-Control'));
+  if (isStored) await store(PAGES, MOST_PAGES, address, answer);
+  // A copy under a former URL, or from before a restriction, says what no longer holds.
+  if (id && new URL(address).pathname.endsWith(id)) await dropPages(id, isStored ? address.split('#')[0] : '');
+  await Promise.allSettled([
+    refreshMirrors(),
+    language && refreshOfflinePage(language),
+    id && refreshSaved(id),
+    refreshSavedDaily(),
+  ]);
+}
+
+// The id of the article in a path, or in the name of a saved article's cache.
+const idIn = text => /[ -]([a-z0-9]{16})(\/|$)/.exec(text)?.[1];
+const isGone = answer => [404, 410, 451].includes(answer.status);
+const listShelves = async id =>
+  (await caches.keys()).filter(name => name.startsWith('saved ') && (!id || idIn(name) === id));
+
+async function listArticles(cache) {
+  const requests = await cache.keys();
+  return requests.map(({ url }) => ({ url, id: idIn(new URL(url).pathname) })).filter(({ id }) => id);
+}
+
+// A saved article may have another URL by now than the link that leads to it.
+async function findArticle(id) {
+  const [name] = id ? await listShelves(id) : [];
+  const [copy] = name ? await listArticles(await caches.open(name)) : [];
+  return copy && find(copy.url, name);
+}
+
+async function dropPages(id, except) {
+  const cache = await caches.open(PAGES);
+  for (const copy of await listArticles(cache))
+    if (copy.id === id && copy.url !== except) await cache.delete(copy.url, { ignoreVary: true });
+}
+
+// Brings one saved article up to date, or all. One after the other, so that a long list stays within the rate limit.
+async function refreshSaved(id) {
+  for (const name of await listShelves(id)) await refreshShelf(name, !id).catch(() => {});
+}
+
+async function refreshShelf(name, dropsPages) {
+  const id = idIn(name);
+  // Without the reader's cookies, a restricted article comes as its teaser. A copy would outlive a membership.
+  const answer = await fetch('/articles/' + id, { cache: 'no-cache', credentials: 'omit' });
+  if (!(await isOwn(answer)) || !(answer.ok || isGone(answer))) return;
+  const whole = new Response(await answer.blob(), answer);
+  if (dropsPages || isGone(answer)) await dropPages(id);
+  // An empty cache keeps the reader's choice, because the article may return.
+  if (isGone(answer)) return (await caches.delete(name)) && caches.open('saved ' + id);
+  // The reader may have removed it meanwhile.
+  if (!(await caches.has(name))) return;
+  const shelf = await caches.open(name);
+  await shelf.put(answer.url, whole);
+  for (const { url } of await listArticles(shelf)) if (url !== answer.url) await shelf.delete(url, { ignoreVary: true });
+}
+
+async function refreshSavedDaily() {
+  if ((await listShelves()).length === 0) return;
+  const last = await find(SAVED_CHECK, FALLBACK).then(mark => mark?.json());
+  if (Math.abs(Date.now() - last) < DAY) return;
+  await (await caches.open(FALLBACK)).put(SAVED_CHECK, Response.json(Date.now()));
+  await refreshSaved();
 }
 
 const languageOf = html => /<html[^>]* lang="([\w-]+)"/.exec(html)?.[1];

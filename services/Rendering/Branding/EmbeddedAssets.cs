@@ -12,7 +12,7 @@ internal static class EmbeddedAssets
     private static readonly Asset SampleVideo = new("/assets/sample-comet.webm", "video/webm", Read("comet.webm"));
 
     public static IReadOnlyList<Asset> All { get; } =
-    [Icon, .. ListScripts().Select(PageScript.Load), PageScript.PrefetchRules, PageScript.NoPicture, SampleVideo];
+    [Icon, .. ListScripts().Select(PageScript.Load), PageScript.NoPicture, SampleVideo];
 
     /// <summary>Reads an embedded file as UTF-8.</summary>
     public static string ReadText(string file) => Encoding.UTF8.GetString(Read(file));

@@ -1,5 +1,7 @@
 using Broadsheet.Rendering.Layout;
+using Broadsheet.Site;
 using Broadsheet.Site.Settings;
+using Broadsheet.Site.Terms;
 
 namespace Broadsheet.Rendering.Branding;
 
@@ -27,4 +29,12 @@ internal sealed record HousePage(Edition Edition, string Path, string Title, Saf
 
     /// <summary>Frames that the page may load: see <see cref="WebPage.Frames"/>.</summary>
     public IReadOnlyList<string> Frames { get; init; } = [];
+
+    /// <summary>Today's address of the renamed or merged section that had this path; null if there is none.</summary>
+    public string? FindMovedSection(SiteOptions site)
+    {
+        var address = TermAddress.Unspell(site, Uri.UnescapeDataString(Path[1..]));
+        var target = TermAddress.ResolveSection(site, address);
+        return target == address ? null : target;
+    }
 }

@@ -53,7 +53,7 @@ internal sealed class CommentFormView(PageContext context, CommentForm form, Dic
     {
         var (key, content) = form.Step switch
         {
-            CommentStep.Write => ("commentsWrite", WritingForm.Render(context, Strings, Visit, article?.Version, form)),
+            CommentStep.Write => ("commentsWrite", WritingForm.Render(context, Strings, Visit, article, form)),
             CommentStep.Edit => ("commentsEdit", RenderEdit()),
             CommentStep.Own => ("commentsOwn", RenderOwn()),
             CommentStep.StopMail => ("comments", Component.Render("comments-stop", Strings, new { })),

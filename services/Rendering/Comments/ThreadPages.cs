@@ -67,7 +67,7 @@ internal sealed class ThreadPages(
     {
         var facts = CommentedArticle.From(article);
         // Comments quote the article, so the teaser has none.
-        if (article.RestrictedTo is not null && variant != PageVariant.Whole)
+        if (article.RestrictedTo is not null && variant is not (PageVariant.Whole or PageVariant.Gift))
             return Complete(new ThreadView(context, article).RenderTeaser(variant));
 
         var view = new ThreadView(context, Paywall.Join(article));

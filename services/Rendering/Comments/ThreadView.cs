@@ -43,7 +43,7 @@ internal sealed class ThreadView(PageContext context, Article article, CommentFo
                 Before = number > 1 ? CommentPaths.GetThread(article.Id, number - 1) : null,
                 After = hasMore ? CommentPaths.GetThread(article.Id, number + 1) : null,
                 WriteUrl = visit.GetUrl(CommentPaths.Write),
-                Form = WritingForm.Render(context, strings, visit, article.Version, own),
+                Form = WritingForm.Render(context, strings, visit, article, own),
                 OwnUrl = new AccountVisit(visit.Language).GetUrl(CommentPaths.Own),
                 Path = CommentPaths.GetThread(article.Id),
                 MainHost = new Uri(context.Site.Address).Host,
@@ -80,6 +80,7 @@ internal sealed class ThreadView(PageContext context, Article article, CommentFo
         {
             comment.Id,
             comment.IsEdited,
+            comment.IsWaiting,
             Permalink = CommentPaths.GetPermalink(article.Id, comment.Id),
             IsFolded = CommentLimits.IsFolded(comment.Text),
             IsHeld = written?.State == CommentState.Held,

@@ -15,18 +15,20 @@ internal static class WritingForm
     /// <param name="context">The edition.</param>
     /// <param name="strings">The words of the page.</param>
     /// <param name="visit">The article to write about.</param>
-    /// <param name="version">The version of that article.</param>
+    /// <param name="article">That article; null if it is not public.</param>
     /// <param name="form">The reader's own state; null on a cached page, whose form must suit everybody.</param>
     public static SafeHtml Render(
         PageContext context,
         UiStrings strings,
         AccountVisit visit,
-        int? version,
+        Article? article,
         CommentForm? form
     )
     {
         var writers = CommentSettings.Record.Read(context.Records).Writers;
-        var tiers = context.Site.Tiers.Where(tier => writers.Contains(AccessLevels.Paid) || writers.Contains(tier.Id));
+        // A gift link opens the article, but writing needs an account that opens it too.
+        var readers = article?.RestrictedTo ?? [AccessLevels.Members];
+        var tiers = context.Site.Tiers.Where(tier => tier.Opens(writers) && tier.Opens(readers));
         return Component.Render(
             "comments-write",
             strings,
@@ -36,11 +38,11 @@ internal static class WritingForm
                 form?.Parent,
                 IsCached = form is null,
                 IsMember = form is { IsGuest: false },
-                IsForAll = writers.Contains(AccessLevels.Members),
+                IsForAll = writers.Contains(AccessLevels.Members) && readers.Contains(AccessLevels.Members),
                 Tiers = string.Join(", ", tiers.Select(tier => tier.Name)),
                 JoinUrl = visit.GetUrl(AccountPaths.Join),
                 Reply = GetField("reply"),
-                Version = GetField("version") ?? $"{version}",
+                Version = GetField("version") ?? $"{article?.Version}",
                 Name = GetField("name"),
                 Email = GetField("email"),
                 Typed = GetField("text"),

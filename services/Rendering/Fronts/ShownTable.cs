@@ -11,12 +11,13 @@ namespace Broadsheet.Rendering.Fronts;
 /// <summary>An article's table or chart in a block. It is read for each page, so no copy can outlive a change.</summary>
 internal sealed record ShownTable(Article Article, string Html)
 {
-    /// <summary>Null unless all readers may see the article, and it has a table with this number.</summary>
-    public static ShownTable? Find(Article? article, int number)
+    /// <summary>Null unless all readers may see the article, and it has a table with this id.</summary>
+    public static ShownTable? Find(Article? article, int id)
     {
         if (article is not { Status: ArticleStatus.Published, RestrictedTo: null } || article.IsRetracted())
             return null;
-        return BodyView.ListTables(article.Body).ElementAtOrDefault(number - 1) is { } html ? new(article, html) : null;
+        var table = ArticleTable.List(article.Body, article.TableIds).Find(table => table.Id == id);
+        return table is null ? null : new(article, table.Html);
     }
 
     public SafeHtml Render(PageContext context)

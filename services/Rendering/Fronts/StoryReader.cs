@@ -38,7 +38,7 @@ internal sealed class StoryReader(IReadModel model, MostReadArticles mostRead)
             if (block is { Table: { } number, ArticleIds: [var id] })
             {
                 var article = await model.FindAsync(id, cancellation);
-                found.Add(new(block, null, [], []) { Table = ShownTable.Find(article, number) });
+                found.Add(new(block, null, [], []) { Table = ShownTable.Find(article, block.TableId ?? number) });
                 continue;
             }
             var query = queries[index];

@@ -78,10 +78,14 @@ internal static class HeadView
     private static SafeHtml Identity(SiteOptions site, WebPage page, string path)
     {
         var robots = page.NoIndex ? "noindex" : "max-image-preview:large";
+        // Search engines distrust a set of alternates that names a page which they must not index.
+        var alternates = page.Translations.Where(one => !page.UnindexedPaths.Contains(one.Path)).ToList();
+        if (page.NoIndex || page.CanonicalUrl is not null)
+            alternates = [];
         return SafeHtml.Format(
             $"""
             <link rel="canonical" href="{SafeUrl.RequireHttp(page.CanonicalUrl) ?? site.AddressOf(path)}">
-            {Translations(site, page.Translations)}<meta name="robots" content="{robots}">
+            {Translations(site, alternates)}<meta name="robots" content="{robots}">
 
             """
         );

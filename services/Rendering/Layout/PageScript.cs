@@ -9,13 +9,6 @@ internal static class PageScript
     /// <summary>The script; its address contains a hash of its content.</summary>
     public static Asset Script { get; } = Load("site.js");
 
-    /// <summary>
-    /// Speculation rules (wicg.github.io/nav-speculation): browsers fetch the next page when a link is pressed, before
-    /// it is released. Not when it is only pointed at: such pages would count among the most read.
-    /// </summary>
-    public static Asset PrefetchRules { get; } =
-        Asset.Create("prefetch.json", "application/speculationrules+json", EmbeddedAssets.Read("prefetch.json"));
-
     /// <summary>A picture without content, through which one sees what lies below it.</summary>
     public static Asset NoPicture { get; } =
         Asset.Create("clear.svg", "image/svg+xml", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"u8.ToArray());
@@ -34,6 +27,9 @@ internal static class PageScript
 
     /// <summary>The script that links to mirrors when the site cannot be reached.</summary>
     public static Asset Unreachable { get; } = Load("unreachable.js");
+
+    /// <summary>The script that lists the articles on the reader's device.</summary>
+    public static Asset SavedList { get; } = Load("saved.js");
 
     /// <summary>The service worker. Its address is fixed, because browsers look there for a new version.</summary>
     public static Asset Worker { get; } = Load("sw.js") with { Path = "/sw.js" };
@@ -62,7 +58,7 @@ internal static class PageScript
         {
             Strings = strings,
             Title = strings.OfflineTitle,
-            Main = Component.Render("offline", strings, new { Unreachable.Path }),
+            Main = Component.Render("offline", strings, new { Unreachable.Path, ListScript = SavedList.Path }),
         };
 
     /// <summary>The articles that the reader has saved on the device; the script fills the list.</summary>
@@ -71,7 +67,7 @@ internal static class PageScript
         {
             Strings = strings,
             Title = strings.SavedArticles,
-            Main = Component.Render("saved", strings, new { }),
+            Main = Component.Render("saved", strings, new { ListScript = SavedList.Path }),
         };
 
     /// <summary>A script of <c>Assets</c>. The site serves them all.</summary>

@@ -4,6 +4,7 @@ using Broadsheet.Rendering.Legal;
 using Broadsheet.Rendering.Models;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Rendering.Views;
+using Broadsheet.Site;
 using Broadsheet.Site.Members;
 using Broadsheet.Site.Newsletters;
 using Broadsheet.Site.Urls;
@@ -34,16 +35,20 @@ internal static class SiteView
             DarkLogo = darkLogo,
             ColourScheme = context.ColourScheme.ToString().ToLowerInvariant(),
             Language = edition.Language,
-            LanguageName = UiStrings.NameOf(edition.Language),
+            LanguageName = NameLanguage(edition.Language, context.Site),
             Lang = PageLayout.LangAttributes(edition.Language),
             Sections = [.. context.Navigation.Select(section => LinkWithChildren(section, context, page))],
             AllSections = [.. context.AllSections.Select(section => LinkWithChildren(section, context, page))],
             Menu = [.. ListLinks(context.Site.Menu, edition)],
-            Editions = others.ConvertAll(other => LinkEdition(other, page.Translations)),
+            Editions = others.ConvertAll(other => LinkEdition(other, page.Translations, context.Site)),
             ReaderLinks = [.. ListReaderLinks(context, page.Strings)],
             Subscribe = LinkSubscription(context, page.Strings),
             Profiles = [.. ListLinks(context.Site.GetDesign().Profiles, edition, "me external noopener")],
-            IndexLinks = [.. ListIndexLinks(context, page), .. others.Select(other => LinkEdition(other, []))],
+            IndexLinks =
+            [
+                .. ListIndexLinks(context, page),
+                .. others.Select(other => LinkEdition(other, [], context.Site)),
+            ],
             FooterLinks = ListFooterLinks(context, page.Strings),
             SmallPrint =
             [
@@ -109,12 +114,25 @@ internal static class SiteView
         return link with { IsCurrent = true, Attributes = SafeHtml.Format($"{link.Attributes} aria-current=\"true\"") };
     }
 
-    private static LinkModel LinkEdition(Edition edition, IReadOnlyList<(string Language, string Path)> translations)
+    private static LinkModel LinkEdition(
+        Edition edition,
+        IReadOnlyList<(string Language, string Path)> translations,
+        SiteOptions site
+    )
     {
         var language = edition.Language;
         var path = translations.FirstOrDefault(translation => translation.Language == language).Path ?? edition.Home;
         var attributes = SafeHtml.Format($" hreflang=\"{language}\"{PageLayout.LangAttributes(language)}");
-        return LinkView.Create(UiStrings.NameOf(language), path, attributes);
+        return LinkView.Create(NameLanguage(language, site), path, attributes);
+    }
+
+    // Two editions in one language are told apart by the rest of their tags, as in English (US).
+    private static string NameLanguage(string language, SiteOptions site)
+    {
+        var name = UiStrings.NameOf(language);
+        var languages = site.Editions.Select(edition => edition.Language).Append(site.Language);
+        var isShared = languages.Any(other => other != language && UiStrings.NameOf(other) == name);
+        return isShared && language.Split('-', 2) is [_, var rest] ? $"{name} ({rest})" : name;
     }
 
     private static IEnumerable<LinkModel> ListLinks(

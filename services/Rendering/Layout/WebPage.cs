@@ -38,6 +38,9 @@ internal sealed record WebPage
     /// <summary>The same page in other languages: language and address below the site.</summary>
     public IReadOnlyList<(string Language, string Path)> Translations { get; init; } = [];
 
+    /// <summary>The paths among them that search engines are to ignore, or to take for another page.</summary>
+    public IReadOnlyList<string> UnindexedPaths { get; init; } = [];
+
     /// <summary>The live updates that the page subscribes to.</summary>
     public LiveSubscription? Subscription { get; init; }
 

@@ -129,7 +129,7 @@ internal sealed class ArticlePages(
         string? mirror = null
     )
     {
-        if (variant == PageVariant.Whole)
+        if (variant is PageVariant.Whole or PageVariant.Gift)
             article = Paywall.Join(article);
         var first = postId is null ? null : await model.FindPostAsync(postId, cancellation);
         if (postId is not null && (first?.ArticleId != article.Id || article.RestrictedTo is not null))
@@ -191,7 +191,11 @@ internal sealed class ArticlePages(
             },
             variant
         );
-        view = view with { CanonicalUrl = await canonicalUrls.FindOverrideAsync(article, cancellation) };
+        view = view with
+        {
+            CanonicalUrl = await canonicalUrls.FindOverrideAsync(article, cancellation),
+            UnindexedPaths = await canonicalUrls.ListUnindexedAsync(view, sameStory, cancellation),
+        };
         view = await themeLists.AddAsync(context, view, null, cancellation);
         return PageResponse.FromPage(context, view) with
         {

@@ -1,6 +1,7 @@
 using Broadsheet.Contracts;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Rendering.Branding;
+using Broadsheet.Rendering.Layout;
 using Broadsheet.Rendering.ReadModel;
 using Broadsheet.Site;
 using Broadsheet.Site.Urls;
@@ -39,6 +40,37 @@ internal sealed class CanonicalUrls(
     {
         var url = page.Stored?.CanonicalUrl;
         return await FollowAsync(url, cancellation) == FormerUrl.ToKey(page.Path) ? null : url;
+    }
+
+    /// <summary>Whether search engines may list the article under its own URL.</summary>
+    public async Task<bool> IsIndexableAsync(Article article, CancellationToken cancellation) =>
+        article.NoIndex is null && await FindOverrideAsync(article, cancellation) is null;
+
+    /// <summary>The same for a static page. A former section's introduction has only a redirect there.</summary>
+    public async Task<bool> IsIndexableAsync(HousePage page, CancellationToken cancellation) =>
+        page.Stored?.NoIndex is null
+        && page.FindMovedSection(site.Value) is null
+        && await FindOverrideAsync(page, cancellation) is null;
+
+    /// <summary>The paths of a page's translations that are not indexable.</summary>
+    /// <param name="page">The page.</param>
+    /// <param name="articles">The articles among which its translations are; none for a static page.</param>
+    /// <param name="cancellation">Cancels the reads.</param>
+    public async Task<List<string>> ListUnindexedAsync(
+        WebPage page,
+        IEnumerable<Article> articles,
+        CancellationToken cancellation
+    )
+    {
+        var paths = page.Translations.Select(translation => translation.Path).ToHashSet();
+        var unindexed = new List<string>();
+        foreach (var article in articles.Where(article => paths.Contains(article.Path!)))
+            if (!await IsIndexableAsync(article, cancellation))
+                unindexed.Add(article.Path!);
+        foreach (var other in staticPages.List().Where(other => paths.Contains(other.Path)))
+            if (!await IsIndexableAsync(other, cancellation))
+                unindexed.Add(other.Path);
+        return unindexed;
     }
 
     private static string? FindArticleId(string key)

@@ -163,8 +163,6 @@ internal sealed record PageResponse(int Status, string MediaType, byte[] Content
             response.Headers.CacheControl = "no-store";
         if (Styles.Count > 0)
             response.Headers[PageHeaderNames.InlineStyles] = string.Join(' ', Styles);
-        if (Styles.Count + Stylesheets.Count > 0)
-            response.Headers["Speculation-Rules"] = $"\"{PageScript.PrefetchRules.Path}\"";
         foreach (var url in Stylesheets)
             response.Headers.Append(HeaderNames.Link, $"<{url}{PageHeaderNames.StylesheetLinkEnd}");
         if (Scripts.Count > 0)

@@ -66,19 +66,25 @@ internal sealed class SitePages(
             return await GetChannelAsync(edition, channel, cancellation);
         var builtIn = await FindBuiltInAsync(edition, rest, cancellation);
         var sectionAddress = TermAddress.Unspell(site.Value, address[1..]);
-        // A static page stands above the list of corrections, or of a section, that has the same URL.
+        var movedTo = TermAddress.ResolveSection(site.Value, sectionAddress);
+        // A static page stands above the list of corrections, or of a section, that has or had the same URL.
         if (
             staticPages.Find(address, isAlone: true) is { } housePage
             && rest != ReservedPaths.Corrections
             && await model.FindSectionAsync(sectionAddress, cancellation) is null
+            && (movedTo == sectionAddress || await model.FindSectionAsync(movedTo, cancellation) is null)
         )
         {
             var context = await contexts.BuildAsync(edition, cancellation);
             var view = await themeLists.AddAsync(context, HousePageView.Render(context, housePage), null, cancellation);
-            view = view with { CanonicalUrl = await canonicalUrls.FindOverrideAsync(housePage, cancellation) };
+            view = view with
+            {
+                CanonicalUrl = await canonicalUrls.FindOverrideAsync(housePage, cancellation),
+                UnindexedPaths = await canonicalUrls.ListUnindexedAsync(view, [], cancellation),
+            };
             return PageResponse.FromPage(context, view) with
             {
-                Tags = [PageTags.House, PageTags.ForSection(sectionAddress)],
+                Tags = [PageTags.House, .. new[] { sectionAddress, movedTo }.Distinct().Select(PageTags.ForSection)],
             };
         }
         if (builtIn == ReservedPaths.MostRead)
@@ -153,6 +159,11 @@ internal sealed class SitePages(
     }
 
     private HousePage? FindStaticPage(string path) => staticPages.Find(Uri.UnescapeDataString(path), isAlone: false);
+
+    private HousePage? FindFormerIntroduction(Section section) =>
+        staticPages.List().FirstOrDefault(page => page.FindMovedSection(site.Value) == section.Address) is { } former
+            ? FindStaticPage(former.Path)
+            : null;
 
     /// <summary>The names that the list at a decoded address may have, even if it is empty.</summary>
     public static IEnumerable<string> FindListNames(Edition edition, string rest) =>
@@ -271,7 +282,7 @@ internal sealed class SitePages(
             )
             {
                 Section = section,
-                Introduction = FindStaticPage(url),
+                Introduction = FindStaticPage(url) ?? FindFormerIntroduction(section),
                 Below = Publication.OrderSections(subsections, options.Value.NavigationLength),
                 Description = Publication.SectionTerms.Find(section.Address)?.Description,
                 IsMoved = section.Address != TermAddress.Unspell(site.Value, address),
@@ -371,11 +382,15 @@ internal sealed class SitePages(
     /// The page for readers without a connection, in one of the site's languages. It has no navigation, because links
     /// would not work.
     /// </summary>
-    public async Task<PageResponse> GetOfflineAsync(string language, CancellationToken cancellation) =>
-        Publication.FindStrings(language) is { } strings
-            ? PageResponse.FromPage(new PageContext(site.Value, []), PageScript.OfflinePage(strings)) with
-            {
-                CacheControl = "public, max-age=0, must-revalidate",
-            }
-            : await messages.NotFoundAsync(cancellation);
+    public async Task<PageResponse> GetOfflineAsync(string language, CancellationToken cancellation)
+    {
+        if (Publication.FindStrings(language) is not { } strings)
+            return await messages.NotFoundAsync(cancellation);
+        var edition = Publication.EditionIn(site.Value.EditionFor(language)?.Segment ?? "").Edition;
+        var context = new PageContext(site.Value, []) { Edition = edition, Theme = contexts.Theme };
+        return PageResponse.FromPage(context, PageScript.OfflinePage(strings)) with
+        {
+            CacheControl = "public, max-age=0, must-revalidate",
+        };
+    }
 }

@@ -31,7 +31,7 @@ internal sealed class ArticleFiles(
             return await messages.NotFoundAsync(cancellation);
         // Captions belong to the members' player. The formats of news systems have the teaser for everybody.
         var isForMembers = article.Restricted is not null && format.MediaType == CaptionFile.MediaType;
-        if (isForMembers && variant == PageVariant.Whole)
+        if (isForMembers && variant is PageVariant.Whole or PageVariant.Gift)
             article = Paywall.Join(article);
         article = site.Value.GetTaxonomy().RemoveHiddenTopics(article);
         var feed = await FeedPosts.AddAsync(CreateFeed(article), model, cancellation);

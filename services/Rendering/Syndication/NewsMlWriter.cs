@@ -105,7 +105,7 @@ internal static class NewsMlWriter
         foreach (var topic in article.Topics)
             Named(xml, "subject", topic);
         Text(xml, "dateline", article.Dateline);
-        Text(xml, "headline", Presentation.Create(article, feed.Site).SponsoredHeadline);
+        Text(xml, "headline", Presentation.Create(article, feed.Site).LabelledHeadline);
         WithRole(xml, "description", "drol:summary", isWhole ? article.Standfirst : FeedContent.SummaryOf(article));
         xml.WriteEndElement();
         if (isWhole && FeedBodyWriter.WriteText(feed.Site, article, keepsCharts: true) is { Length: > 0 } body)

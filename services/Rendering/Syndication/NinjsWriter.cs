@@ -76,7 +76,7 @@ internal static class NinjsWriter
         WriteText(json, "located", article.Dateline);
         WriteText(json, "by", string.Join(", ", article.Bylines.Select(byline => byline.Name)));
         WriteList(json, "people", article.Bylines, byline => WriteNamed(json, byline.Name, "author"));
-        WriteValues(json, "headlines", [("main", Presentation.Create(article, feed.Site).SponsoredHeadline)]);
+        WriteValues(json, "headlines", [("main", Presentation.Create(article, feed.Site).LabelledHeadline)]);
         WriteValues(
             json,
             "descriptions",

@@ -57,7 +57,7 @@ internal static class Sitemap
             xml.WriteStartElement("urlset", Namespace);
             xml.WriteAttributeString("xmlns", "news", null, News);
             foreach (var article in articles)
-                Page(xml, site, article.Path!, article.Updated, article);
+                Page(xml, site, article.Path!, article.Refiled ?? article.Updated, article);
         });
 
     /// <summary>

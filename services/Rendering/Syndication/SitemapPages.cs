@@ -94,7 +94,7 @@ internal sealed partial class SitemapPages(
                 Sitemap.WritePages(
                     site.Value,
                     indexable
-                        .Select(article => (article.Path!, (DateTimeOffset?)article.Updated))
+                        .Select(article => (article.Path!, (DateTimeOffset?)(article.Refiled ?? article.Updated)))
                         .DefaultIfEmpty(("/", null))
                 )
             );
@@ -139,8 +139,8 @@ internal sealed partial class SitemapPages(
                 found.Add((SectionAddresses.GetPath(site.Value, section.Address), section.Latest));
                 open.Enqueue(section.Address);
             }
-        foreach (var page in staticPages.List().Where(page => page.Stored?.NoIndex is null))
-            if (await canonicalUrls.FindOverrideAsync(page, cancellation) is null)
+        foreach (var page in staticPages.List())
+            if (await canonicalUrls.IsIndexableAsync(page, cancellation))
                 found.Add((page.Path, page.Updated));
         return [.. found.DistinctBy(page => page.Path)];
     }
@@ -151,8 +151,8 @@ internal sealed partial class SitemapPages(
     )
     {
         var indexable = new List<Article>();
-        foreach (var article in articles.Where(article => article.NoIndex is null))
-            if (await canonicalUrls.FindOverrideAsync(article, cancellation) is null)
+        foreach (var article in articles)
+            if (await canonicalUrls.IsIndexableAsync(article, cancellation))
                 indexable.Add(article);
         return indexable;
     }

@@ -143,18 +143,6 @@ internal static partial class BodyView
         SafeHtml RenderTable(string table) => Render(table, strings, pictures, language);
     }
 
-    /// <summary>The tables of a sanitised body, which has none within another.</summary>
-    public static IEnumerable<string> ListTables(string body)
-    {
-        var start = body.IndexOf("<table", StringComparison.Ordinal);
-        while (start >= 0)
-        {
-            var end = FindEndOfTable(body, start);
-            yield return body[start..end];
-            start = body.IndexOf("<table", end, StringComparison.Ordinal);
-        }
-    }
-
     // Struck words would read as valid ones, and the figures of a chart are no sentence.
     private static int SkipInExcerpt(string body, int open)
     {

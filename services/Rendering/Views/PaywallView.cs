@@ -21,6 +21,8 @@ internal static class PaywallView
             return SafeHtml.None;
         var site = context.Site;
         var visit = new AccountVisit(context.Edition.Language, article.Id);
+        if (variant == PageVariant.Gift)
+            return SafeHtml.None;
         if (variant == PageVariant.Whole)
             return Component.Render(
                 "paywall-open",

@@ -43,6 +43,21 @@ public sealed class FollowingTests(MemberSite site) : MemberTestBase(site), ICla
     }
 
     [Fact]
+    public async Task An_edited_comment_that_waits_is_not_called_removed()
+    {
+        await TestThread.ConfigureAsync(Site, new { heldWords = new[] { "scoundrel" } });
+        var (thread, writer) = (await TestThread.PublishAsync(Site), await SignInAsync());
+        var id = await thread.WriteApprovedAsync(writer, "The mayor is right.");
+        await thread.WriteApprovedAsync(await SignInAsync(), "She is.", id, "Bo");
+
+        await thread.EditAsync(writer, id, "The mayor is a scoundrel.");
+
+        var page = await thread.ReadAsync();
+        Assert.Equal(["She is."], TestThread.ListTexts(page));
+        Assert.DoesNotContain("has been removed", page);
+    }
+
+    [Fact]
     public async Task Behind_the_paywall_members_and_gift_links_read_comments_and_lapsed_members_delete_theirs()
     {
         var thread = await OpenAsync();

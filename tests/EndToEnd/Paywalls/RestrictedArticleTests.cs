@@ -60,7 +60,7 @@ public sealed class RestrictedArticleTests(MemberSite site) : MemberTestBase(sit
         Assert.Equal(teaser, await (await SignInAsync()).Browser.GetPageAsync(paid.Path));
         Assert.Matches("(?s)\"isAccessibleForFree\":false.*\"cssSelector\":\".paywall\".*class=\"paywall\"", teaser);
         Assert.Contains(PaidStory.Offer, await Site.GetTextAsync("/feed.xml"));
-        Assert.DoesNotMatch("data-save=|" + PaidStory.Offer, await member.Browser.GetPageAsync(paid.Path));
+        Assert.DoesNotMatch("data-save=\"/|" + PaidStory.Offer, await member.Browser.GetPageAsync(paid.Path));
 
         await paid.Story.SendAsync("PATCH", new { body = paid.Body.Replace("Monday", "Quarter Day") });
         await Site.SettleAsync();

@@ -40,7 +40,7 @@ public sealed class StylesheetTests : RenderingServiceTestBase
         Assert.Contains($"<link rel=\"stylesheet\" href=\"{url}\">", html);
         Assert.DoesNotContain("<style>", html);
         Assert.Equal([$"<{url}>; rel=preload; as=style"], page.Headers.GetValues("Link"));
-        Assert.True(page.Headers.Contains("Speculation-Rules"));
+        Assert.False(page.Headers.Contains("Speculation-Rules"));
     }
 
     [Fact]
