@@ -104,7 +104,12 @@ internal static class WebhookPages
             Entry(
                 page.Link($"webhooks/{webhook.Id}", GetName(webhook)),
                 [page.Facts(webhook.Address, page["created", page.Date(webhook.Created)])],
-                webhook.IsPaused ? page.Badge("warn", "state.paused") : page.Badge("good", "state.active")
+                webhook switch
+                {
+                    { IsPaused: true } => page.Badge("warn", "state.paused"),
+                    { IsFailing: true } => page.Badge("bad", "state.failing"),
+                    _ => page.Badge("good", "state.active"),
+                }
             )
         );
         return SafeHtml.Join([

@@ -21,6 +21,9 @@ internal sealed record WebhookReport
     /// <summary>Whether it responded with 410, and gets nothing until a replay resumes it.</summary>
     public bool IsPaused { get; init; }
 
+    /// <summary>In a list, true while its receiver does not accept its messages; otherwise absent.</summary>
+    public bool? IsFailing { get; init; }
+
     /// <summary>
     /// Key for the signatures, base64 behind <c>whsec_</c>. Only the response to its creation has it.
     /// </summary>

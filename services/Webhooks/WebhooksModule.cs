@@ -6,6 +6,7 @@ using Broadsheet.Hosting.Backup;
 using Broadsheet.Hosting.Followers;
 using Broadsheet.Hosting.Jobs;
 using Broadsheet.Hosting.Modules;
+using Broadsheet.Hosting.Outside;
 using Broadsheet.Hosting.Senders;
 using Broadsheet.Stores.Documents;
 using MassTransit;
@@ -30,6 +31,12 @@ public sealed class WebhooksModule() : SiteModule(ModuleManifest.Find("webhooks"
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedHub>());
         builder.Services.AddSingleton<DeliveryQueue>();
         builder.AddFollower<WebhookFollower>();
+        builder.AddOutsideService(
+            "webhook-receivers",
+            "Open the webhook under Settings, Webhooks. Fix its receiver, or remove it.",
+            TimeSpan.FromMinutes(1),
+            (services, stopping) => services.GetRequiredService<WebhookService>().DescribeFailuresAsync(stopping)
+        );
         builder.AddMeasurement("webhooks", (services, cancellation) =>
             services.GetRequiredService<WebhookService>().RecordBacklogAsync(cancellation)
         );

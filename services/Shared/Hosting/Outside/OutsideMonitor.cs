@@ -23,10 +23,22 @@ public sealed partial class OutsideMonitor(
 
     private volatile string? probed;
     private volatile FailedRequest? failed;
+    private volatile int changes;
+    private volatile int probedChanges = -1;
 
     /// <summary>A sentence that says what is wrong; null if nothing is known to be.</summary>
     public string? Problem =>
         probed ?? (failed is { } last && time.Now() - last.Time < FailureLifetime ? last.Problem : null);
+
+    /// <summary>Whether it was tried with its present settings, and nothing is wrong.</summary>
+    public bool IsWorking => probedChanges == changes && Problem is null;
+
+    /// <summary>Tries it again at once, because its settings have changed.</summary>
+    public void NoteChange()
+    {
+        Interlocked.Increment(ref changes);
+        Wake();
+    }
 
     /// <summary>Notes a request that the service itself has failed.</summary>
     public void ReportFailure(string problem)
@@ -48,6 +60,7 @@ public sealed partial class OutsideMonitor(
 
     public override async Task RunAsync(CancellationToken stopping)
     {
+        var seenChanges = changes;
         var found = await probe(stopping);
         stopping.ThrowIfCancellationRequested();
         var before = Problem;
@@ -55,6 +68,7 @@ public sealed partial class OutsideMonitor(
         if (probed is not null && found is null)
             failed = null;
         probed = found;
+        probedChanges = seenChanges;
         LogChange(before);
         if (found is not null && interval > IntervalWhileFailing)
             NextPause = IntervalWhileFailing;

@@ -53,7 +53,7 @@ public static class OutsideServiceRegistration
                 services.GetRequiredService<ILogger<OutsideMonitor>>()
             );
             if (services.GetService<SavedConnections>() is { } saved)
-                saved.Changed += monitor.Wake;
+                saved.Changed += monitor.NoteChange;
             return monitor;
         });
         builder.Services.AddSingleton<Job>(GetMonitor);
