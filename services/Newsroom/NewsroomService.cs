@@ -125,6 +125,7 @@ public sealed class NewsroomService() : SiteModule(ModuleManifest.Find("newsroom
         routes.MapDrafts(pages);
 
         routes.MapDraftImport();
+        routes.MapDraftExport();
         routes.MapPeople(pages);
         pages.MapStaffMail();
         pages.MapConnectionForms();

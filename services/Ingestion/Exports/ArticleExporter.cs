@@ -57,6 +57,36 @@ internal sealed class ArticleExporter(SiteOptions site, PictureRules rules, Expo
             };
     }
 
+    /// <summary>Adds a text that has never been public, as a draft.</summary>
+    public async Task AddAsync(WaitingText waiting, CancellationToken cancellation)
+    {
+        if (waiting.Article is not { } text)
+        {
+            await output.NoteAsync($"“{waiting.Headline}”", waiting.Note!);
+            output.Status = output.Status with { LeftOut = output.Status.LeftOut + 1 };
+            return;
+        }
+        // An update in review stands beside the post of its article.
+        var id = output.Ids.Contains(text.Id) ? "update " + text.Id : text.Id;
+        output.Ids.Add(id);
+        var article = ArticleAddress.Assign(rules.Apply(taxonomy.RemoveHiddenTopics(taxonomy.Refile(text))), site);
+        var described = Describe(article, new(article.Id, ArticleStates.Review));
+        var post = described with
+        {
+            Id = output.Ids.GetId(id),
+            PermanentLink = site.AddressOf($"/?p={output.Ids.GetId(id)}"),
+            Fields = [.. described.Fields.Where(field => field.Key != Archive.FormerUrlField)],
+        };
+        var withheld = WithholdTerms(post);
+        await WriteAsync(post with { Terms = [.. post.Terms.Except(withheld)] }, article, [], cancellation);
+        string?[] notes = [waiting.Note, article.Embargo is { } end ? $"it must not appear before {end:u}." : null];
+        foreach (
+            var note in notes.OfType<string>().Concat(ListNotes(article, new(id, ArticleStates.Review), withheld, []))
+        )
+            await output.NoteAsync(post.Label, note);
+        output.Status = output.Status with { Unpublished = output.Status.Unpublished + 1 };
+    }
+
     /// <summary>The slug in an article's URL. Making it anew could give another, because the rules change.</summary>
     public static string GetSlug(Article article)
     {

@@ -50,7 +50,7 @@ internal static class ExportReport
               Yoast SEO, and languages and translations need WPML.
             - Comments have no e-mail addresses and no staff badges. Rejected comments and bans are missing. Comments
               that readers cannot see here wait for moderation.
-            - These are missing: the newsroom's drafts, items in review, earlier versions, scheduled changes, the
+            - These are missing: the bin, unpublished edits of articles, earlier versions, scheduled changes, the
               labels Opinion and Analysis, pictures for link previews, focal points, the captions of unused files,
               authors' roles and photographs, hidden topics, terms without an article, fronts, live channels, themes,
               settings, sponsors' advertisements, sent newsletters, donations, read counts, staff accounts, sources,

@@ -18,7 +18,7 @@ internal static class ExportsApi
         SiteExportClient.AddTo(builder);
         builder.AddAudienceClient();
         builder.Services.AddDocuments(ServiceOptions.IngestionName, LatestExport.Schema);
-        builder.Services.AddSingleton<SiteExporter>().AddSingleton<ExportDownload>();
+        builder.Services.AddSingleton<WaitingTexts>().AddSingleton<SiteExporter>().AddSingleton<ExportDownload>();
     }
 
     public static void MapExports(this RouteGroupBuilder api)

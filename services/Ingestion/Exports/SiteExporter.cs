@@ -24,6 +24,7 @@ internal sealed class SiteExporter(
     RenderingServiceClient rendering,
     AudienceClient audience,
     CommentsClient comments,
+    WaitingTexts waiting,
     StaticPageEditor pages,
     MediaLibrary library,
     MediaCatalog catalog,
@@ -44,6 +45,7 @@ internal sealed class SiteExporter(
         // Each service is asked before the first byte is sent, so that an outage gets a clear response.
         var first = await storage.ReadArticlesAsync(null, cancellation).RequireAsync();
         var markdown = await rendering.ListPageFilesAsync(cancellation).RequireAsync();
+        await waiting.RequireNewsroomAsync(cancellation);
         output.Status = output.Status with { Total = first.Total ?? 0 };
         if (configuration.HasAudience())
         {
@@ -62,6 +64,8 @@ internal sealed class SiteExporter(
         var articles = new ArticleExporter(site.Value, rules, media, output);
         await WritePagesAsync(markdown, new PageExporter(site.Value, records, media, output), cancellation);
         var position = await WriteArticlesAsync(first, after: null, articles, cancellation);
+        await foreach (var text in waiting.ReadAsync(cancellation))
+            await articles.AddAsync(text, cancellation);
         await CopyUnusedMediaAsync(media, cancellation);
         await foreach (var page in redirects.ReadPagesAsync(cancellation))
             await AddOwnRedirectsAsync(page, media, output);

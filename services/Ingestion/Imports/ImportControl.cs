@@ -65,6 +65,24 @@ internal sealed class ImportControl(
             : DescribeNotReady(job);
     }
 
+    /// <summary>Runs a job again that has ended without some of its media.</summary>
+    public async Task<Result<ArchiveImport>> RetryAsync(string id, CancellationToken cancellation)
+    {
+        var job = await jobs.ChangeAsync(
+            id,
+            known => known.Status.RetryUntil > time.Now() ? known.Retry() : known,
+            cancellation
+        );
+        worker.Wake();
+        if (job is null)
+            return NotFound;
+        return job.IsActive()
+            ? job.Status
+            : new Problem("The import misses no media, or is over a week old. Import the export again.", 409).WithCode(
+                "outdated"
+            );
+    }
+
     /// <summary>Declares more names harmless after a dry run, and repeats it.</summary>
     public async Task<Result<ArchiveImport>> AllowAsync(
         string id,

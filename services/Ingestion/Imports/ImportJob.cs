@@ -19,6 +19,8 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
         IsBackedUp = false,
     };
 
+    private static readonly TimeSpan RetryPeriod = TimeSpan.FromDays(7);
+
     /// <summary>False once the job has ended and its spool is deleted.</summary>
     public bool HasSpool { get; init; } = true;
 
@@ -61,6 +63,31 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
 
     public bool HasEnded() => !IsActive() && Status.State != ArchiveImport.Ready;
 
+    /// <summary>The job from its dry run on. It adds the files that it gets now, and leaves the rest alone.</summary>
+    public ImportJob Retry() =>
+        new(
+            Id,
+            Status with
+            {
+                State = ArchiveImport.Reading,
+                Started = null,
+                Ended = null,
+                RetryUntil = null,
+                Counts = Status.Counts with { Added = 0, Updated = 0, Skipped = 0, MediaStored = 0 },
+            },
+            Order with
+            {
+                IsDryRun = false,
+                Downloads = true,
+            }
+        )
+        {
+            Language = Language,
+            Batches = Batches,
+            Entries = Entries,
+            IsSpooled = true,
+        };
+
     public ImportJob Start(DateTimeOffset now) =>
         this with
         {
@@ -78,7 +105,17 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
     public ImportJob End(string state, DateTimeOffset now, string? error = null) =>
         this with
         {
-            Status = Status with { State = state, Ended = now, Error = error, Doubts = [] },
+            Status = Status with
+            {
+                State = state,
+                Ended = now,
+                Error = error,
+                Doubts = [],
+                RetryUntil =
+                    state == ArchiveImport.Done && Status.Counts.MediaStored < Status.Counts.Media
+                        ? now + RetryPeriod
+                        : null,
+            },
         };
 
     /// <summary>The job after its dry run.</summary>

@@ -13,7 +13,8 @@ internal sealed record ImportPart(string Id, byte[] Content) : ExtensibleRecord,
     public static readonly DocumentSchema<ImportPart> Schema = new("import_parts")
     {
         Holds = HeldData.Article | HeldData.Person,
-        RetentionReason = "Comments wait here until their import ends, or for seven days if it is not started.",
+        RetentionReason =
+            "Comments wait here until their import ends, or for seven days if it is not started or misses media.",
         IsBackedUp = false,
     };
 

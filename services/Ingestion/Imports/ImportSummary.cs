@@ -31,7 +31,8 @@ internal sealed class ImportSummary
         {
             Published = counts.Published + articles.Count(post => post.IsPublic()),
             Scheduled = counts.Scheduled + articles.Count(post => !post.IsPublic()),
-            Drafts = counts.Drafts + batch.Posts.Count(post => post.IsDraft()),
+            Drafts = counts.Drafts + batch.Posts.Count(post => post.Target == ImportTarget.Draft),
+            Binned = counts.Binned + batch.Posts.Count(post => post.Target == ImportTarget.Bin),
             Review = counts.Review + batch.Posts.Count(post => post.Target == ImportTarget.Review),
             Pages = counts.Pages + batch.Posts.Count(post => post.IsPage()),
             Sections =

@@ -168,6 +168,7 @@ internal sealed partial class ImportWorker(
         {
             if (
                 work.ContainsKey(job.Id)
+                || job.Status.RetryUntil > now
                 || job.Lease is not null && !isAlone && StoredTimes.IsLeased(job.LeaseEnd, LeaseTerms.Duration, now)
             )
                 continue;
@@ -195,7 +196,8 @@ internal sealed partial class ImportWorker(
             await scope.ServiceProvider.GetRequiredService<ImportRun>().RunAsync(lease);
             var counts = lease.Record.Status.Counts;
             Log.Done(logger, job.Id, counts.Added, counts.Updated, counts.Skipped);
-            await store.RemoveSpoolAsync(lease.Record, stopping);
+            if (lease.Record.Status.RetryUntil is null)
+                await store.RemoveSpoolAsync(lease.Record, stopping);
         });
     }
 

@@ -157,6 +157,13 @@ internal static class ImportsApi
 
     private static void MapControl(RouteGroupBuilder one)
     {
+        one.MapPost("/retry", (string id, ImportControl imports, CancellationToken cancellation) =>
+                RespondAsync(imports.RetryAsync(id, cancellation))
+            )
+            .RequireSpareDisk()
+            .Audit("import.started", (ArchiveImport import) => import.Name)
+            .WithSummary("Fetch the media that a finished import misses")
+            .WithDescription("The import runs again, and writes a new report. After its `retryUntil`, this gets 409.");
         one.MapPost("/start", (string id, bool? download, ImportControl imports, CancellationToken cancellation) =>
                 RespondAsync(imports.StartAsync(id, download, cancellation))
             )

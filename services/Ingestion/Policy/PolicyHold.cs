@@ -12,10 +12,10 @@ internal static class PolicyHold
         "It came before anybody had said what kind of sender its source is. The source's settings ask for that.";
 
     private const string FolderWithoutPolicy =
-        "The drop folder has no review policy. To publish its files at once, set Ingestion__DropPolicy.";
+        "It came while the drop folder had no review policy. To publish later files at once, set Ingestion__DropPolicy.";
 
     private const string KeyWithoutPolicy =
-        "The key has no review policy. To publish such documents at once, send them with a key that has one.";
+        "It came with a key that has no review policy. To publish later documents at once, use a key that has one.";
 
     /// <summary>The reason why the item waits; null if its sender may publish it.</summary>
     public static string? FindReason(ArticleDraft draft, SourcePolicy policy) =>

@@ -64,6 +64,10 @@ internal sealed class HeldPostForm(
         var readers = fields["readers"].ToString();
         var isAll = fields.ContainsKey("all");
         var ids = fields["post"].ToHashSet();
+        var isFilterNew =
+            fields.ContainsKey("shownWords") && (fields["shownSection"] != section || fields["shownWords"] != words);
+        if (isFilterNew)
+            return await ShowAsync(section, words, problem: new Problem(text["held.newFilter"]));
         if (readers == "")
             return await ShowAsync(section, words, problem: new Problem(text["held.noReaders"]).At("readers"));
         if (!isAll && ids.Count == 0)

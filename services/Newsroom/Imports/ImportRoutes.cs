@@ -34,6 +34,11 @@ internal static class ImportRoutes
             )
             .RequireSpareDisk();
         pages
+            .MapPost("/imports/{id}/retry", (string id, IngestionClient api, Actor actor, AuditLog audit) =>
+                ChangeAsync(id, api.Imports.RetryAsync(id), "import.started", api, actor, audit)
+            )
+            .RequireSpareDisk();
+        pages
             .MapPost("/imports/{id}/cancel", (string id, IngestionClient api, Actor actor, AuditLog audit) =>
                 ChangeAsync(id, api.Imports.CancelAsync(id), "import.cancelled", api, actor, audit)
             )

@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Text;
 using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
+using Broadsheet.Hosting;
 using Broadsheet.Hosting.Messaging;
 using Broadsheet.Site;
 using Broadsheet.Site.Urls;
@@ -92,9 +93,7 @@ internal sealed class RedirectTable(
     }
 
     public async Task<Result<ListedRedirect>> FindAsync(string id, CancellationToken cancellation) =>
-        await FindRecordAsync(id, cancellation) is { } record
-            ? (await AddShadowsAsync([Describe(record)], cancellation))[0]
-            : Missing;
+        await FindRecordAsync(id, cancellation) is { } record ? await InspectAsync(record, cancellation) : Missing;
 
     /// <summary>Adds a rule, or replaces the one with an id. <paramref name="version"/> is null for any.</summary>
     public async Task<Result<ListedRedirect>> SaveAsync(
@@ -105,7 +104,7 @@ internal sealed class RedirectTable(
     )
     {
         var saved = await WriteAsync(() => StoreAsync(id, request, version, cancellation), cancellation);
-        return saved.Ok ? (await AddShadowsAsync([Describe(saved.Value)], cancellation))[0] : saved.Problem;
+        return saved.Ok ? await InspectAsync(saved.Value, cancellation) : saved.Problem;
     }
 
     public async Task<Problem?> DeleteAsync(string id, int? version, CancellationToken cancellation) =>
@@ -198,6 +197,18 @@ internal sealed class RedirectTable(
 
     private async Task<SiteRecord?> FindRecordAsync(string id, CancellationToken cancellation) =>
         ToKey(id) is { } key ? await store.FindAsync(KeyedRule.GetKind(key), key, cancellation) : null;
+
+    private async Task<ListedRedirect> InspectAsync(SiteRecord record, CancellationToken cancellation)
+    {
+        var rule = (await AddShadowsAsync([Describe(record)], cancellation))[0];
+        if (rule.To is not ['/', ..] || RedirectPattern.IsPattern(rule.From) || FormerUrl.ToKey(rule.To) is not { } key)
+            return rule;
+        var state = await probe.FindStateAsync(key, cancellation).OrNullIfUnavailableAsync();
+        if (state is not { IsLive: false, Location: null })
+            return rule;
+        var targets = await probe.ListTargetsAsync([key], cancellation).OrNullIfUnavailableAsync();
+        return targets is [{ Location: null, ArticleId: null }] ? rule with { LeadsNowhere = true } : rule;
+    }
 
     private async Task<List<ListedRedirect>> AddShadowsAsync(List<ListedRedirect> rules, CancellationToken cancellation)
     {

@@ -280,8 +280,8 @@ public sealed class Fetcher(IHttpClientFactory clients, FetchOptions options, Ti
                 $"It asks for a user name and a password; set those that its owner gave you for this {profile.Name}.",
             HttpStatusCode.Forbidden or HttpStatusCode.UnavailableForLegalReasons =>
                 $"It refuses this site; ask its owner to let programs read the {profile.Name}.",
-            HttpStatusCode.TooManyRequests => "It asks for a pause; it is asked again later.",
-            >= HttpStatusCode.InternalServerError => "Its server has a fault; it is asked again later.",
+            HttpStatusCode.TooManyRequests => "It asks for a pause.",
+            >= HttpStatusCode.InternalServerError => "Its server has a fault.",
             _ => $"Check whether the {profile.Name} has moved to another URL.",
         };
 

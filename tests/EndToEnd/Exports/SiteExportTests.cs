@@ -55,6 +55,23 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
         Assert.Equal(state is not ("embargoed" or "recalled"), export.Read("old-urls.csv").Contains(story.Id));
     }
 
+    [Fact]
+    public async Task Drafts_and_items_in_review_become_drafts()
+    {
+        var (written, held) = (new TestStory(Site), new TestStory(Site));
+        await Broadsheet.Tests.EndToEnd.Desk.TestDraft.CreateAsync(Site, new { article = written.Create() });
+        await held.SendWireAsync(new { ednote = "Hold until Friday" });
+
+        var export = await DownloadAsync(Site);
+
+        foreach (var story in new[] { written, held })
+        {
+            var post = Assert.Single(export.Items, item => item.Value.Contains(story.Body));
+            Assert.Equal("draft", post.Element(Wp + "status")!.Value);
+        }
+        Assert.DoesNotContain(held.Id, export.Read("old-urls.csv"));
+    }
+
     [Theory]
     [InlineData("killed", 0)]
     [InlineData("erased", 1)]

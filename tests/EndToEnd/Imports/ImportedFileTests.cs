@@ -13,6 +13,8 @@ public sealed class ImportedFileTests(OneProcessSite site)
     : WebServerTestBase(site.TestHostName),
         IClassFixture<OneProcessSite>
 {
+    private bool isFaulty;
+
     private TestExport Export
     {
         get => field ??= new(GetAddress(""));
@@ -40,6 +42,34 @@ public sealed class ImportedFileTests(OneProcessSite site)
             await site.GetTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)))
         );
         Assert.Equal("404", await site.AskAsync(closed));
+    }
+
+    [Fact]
+    public async Task An_import_that_misses_a_picture_warns_and_fetches_it_again()
+    {
+        using var owner = await NewsroomClient.CreateAsync(site, "administrator");
+        var picture = Export.GetUploadPath("1.webp");
+        isFaulty = true;
+        var id = await site.ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Regatta", $"Text. <img src='{picture}'>"),
+                Export.Post(2, "Plan", status: "draft"),
+                Export.Post(3, "Scrap", status: "trash")
+            )
+        );
+        var page = "/newsroom/imports/" + id;
+        Assert.Contains("media files are missing: 1", await owner.GetPageAsync(page));
+        Assert.DoesNotContain("asked again", await site.ReadReportAsync(id));
+        var job = await site.CallAsync(200, "GET /api/imports/" + id);
+        Assert.Equal(("1", "1"), (job["counts.drafts"], job["counts.binned"]));
+
+        isFaulty = false;
+        await owner.SubmitAsync(page + "/retry");
+
+        Assert.Equal(1, (await site.WaitForImportAsync(id)).Counts.MediaStored);
+        await site.ExpectTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)), "<img");
+        Assert.DoesNotContain("are missing", await owner.GetPageAsync(page));
+        await site.CallAsync(409, $"POST /api/imports/{id}/retry");
     }
 
     [Fact]
@@ -332,9 +362,9 @@ public sealed class ImportedFileTests(OneProcessSite site)
     protected override async Task RespondAsync(HttpContext context)
     {
         var path = context.Request.Path.Value!;
-        if (path.EndsWith("gone.png", StringComparison.Ordinal))
+        if (isFaulty || path.EndsWith("gone.png", StringComparison.Ordinal))
         {
-            context.Response.StatusCode = StatusCodes.Status404NotFound;
+            context.Response.StatusCode = isFaulty ? 500 : 404;
             return;
         }
         if (Path.GetExtension(path) is ".csv" or ".txt")

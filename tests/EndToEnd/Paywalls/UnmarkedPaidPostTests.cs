@@ -26,6 +26,14 @@ public sealed class UnmarkedPaidPostTests(MemberSite site) : MemberTestBase(site
         Assert.Equal(0, await CountAsync("published"));
         using var editor = await NewsroomClient.CreateAsync(Site);
         using var unstated = await editor.PostFormAsync(Form, ("all", "true"));
+        // The list that the editor saw had another filter than the one that is typed now.
+        using var unseen = await editor.PostFormAsync(
+            Form,
+            ("shownWords", ""),
+            ("words", "Dossier"),
+            ("readers", "*"),
+            ("all", "true")
+        );
         Assert.Equal(3, await CountAsync("review"));
 
         using var paid = await editor.PostFormAsync(Form, ("words", "Dossier"), ("readers", "paid"), ("all", "true"));

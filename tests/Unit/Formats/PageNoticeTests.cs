@@ -40,6 +40,14 @@ public sealed class PageNoticeTests
         Assert.Empty(draft.Doubts);
     }
 
+    [Fact]
+    public void A_consent_banner_is_dropped_although_a_script_was_to_add_its_buttons()
+    {
+        var banner = $"<div id='cookie-consent'>{string.Concat(Enumerable.Repeat(Other, 20))}</div>";
+
+        Assert.Equal(Report, Read($"{banner}<div>{Title}{Report}</div>").Body);
+    }
+
     [Theory]
     [InlineData("role='dialog'")]
     [InlineData("class='consent-pending'")]

@@ -43,6 +43,9 @@ internal sealed class ArticleIntake(
             : false;
     }
 
+    public async Task<bool> IsWaitingAsync(string id, CancellationToken cancellation) =>
+        await reviews.FindAsync(id, cancellation) is { State: ReviewItem.Waiting };
+
     /// <summary>Stores articles durably. Returns the review items of those that are not published, by id.</summary>
     /// <exception cref="DiskFullException">Only the takedowns were stored. Offer all again later.</exception>
     public async Task<IReadOnlyDictionary<string, ReviewItem>> AcceptAsync(

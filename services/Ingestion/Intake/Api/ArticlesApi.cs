@@ -217,6 +217,8 @@ internal static class ArticlesApi
                 IsWithdrawnBySource = state?.IsWithdrawnBySource,
                 Expires = state?.Article.Expires,
                 TextVersion = state?.TextVersion,
+                IsUnreleased = state is { WasPublic: false } ? true : null,
+                TableIds = state?.Article.TableIds,
                 ChangeIds = state?.ChangeIds,
                 OriginalChange = await FindOriginalChangeAsync(state?.Article, storage, cancellation),
                 Pin = state?.Article.Pin,

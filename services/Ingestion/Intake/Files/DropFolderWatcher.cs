@@ -158,6 +158,8 @@ internal sealed partial class DropFolderWatcher(
                 incoming.Article.Status == ArticleStatus.Withdrawn
                 || incoming.Doubts.Count > 0
                 || await intake.IsRepeatAsync(incoming, stopping) != true
+                // Its sender is told again that it waits.
+                || await intake.IsWaitingAsync(incoming.Article.Id, stopping)
             )
                 fresh[incoming.Article.Id] = incoming;
         try

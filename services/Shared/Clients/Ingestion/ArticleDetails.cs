@@ -59,6 +59,12 @@ public sealed record ArticleDetails(string Id, int Version, int Waiting, string?
     /// <summary>The last version that changed the words or the notes; absent if none did.</summary>
     public int? TextVersion { get; init; }
 
+    /// <summary>True if readers have never had it; otherwise absent.</summary>
+    public bool? IsUnreleased { get; init; }
+
+    /// <summary>The ids of its tables, by which fronts name them; absent while they are 1, 2, 3 and so on.</summary>
+    public IReadOnlyList<int>? TableIds { get; init; }
+
     /// <summary>
     /// For a translation that needs attention: its original was <c>corrected</c>, <c>withdrawn</c>, <c>killed</c> or
     /// <c>restricted</c>. Otherwise absent.

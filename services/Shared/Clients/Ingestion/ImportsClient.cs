@@ -34,6 +34,9 @@ public sealed class ImportsClient(IngestionClient api)
     public Task<Result<ArchiveImport>> StartAsync(string id, bool downloadsMedia) =>
         api.PostAsync<ArchiveImport>($"/api/imports/{id}/start{downloadsMedia:download}");
 
+    public Task<Result<ArchiveImport>> RetryAsync(string id) =>
+        api.PostAsync<ArchiveImport>($"/api/imports/{id}/retry");
+
     public Task<Result<ArchiveImport>> AllowAsync(string id, string names) =>
         api.PostAsync<ArchiveImport>($"/api/imports/{id}/harmless{names:names}");
 

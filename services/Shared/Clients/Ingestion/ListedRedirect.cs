@@ -10,4 +10,7 @@ public sealed record ListedRedirect(string Id, string From, string To, int Statu
 {
     /// <summary>Whether a live page has the old URL, so that the rule does not apply. Absent if unknown.</summary>
     public bool? IsShadowed { get; init; }
+
+    /// <summary>For a single rule, true if it leads to a path at which this site has nothing; otherwise absent.</summary>
+    public bool? LeadsNowhere { get; init; }
 }

@@ -13,6 +13,9 @@ internal static class DialogRemover
     // Each is searched, and they may be nested.
     private const int MaxDialogs = 100;
 
+    // Characters of a paragraph that is more than a byline or a label.
+    private const int MinProse = 60;
+
     public static void RemoveDialogs(IHtmlDocument page)
     {
         var knownNames = new Dictionary<string, ElementRole>();
@@ -42,8 +45,16 @@ internal static class DialogRemover
 
     // The same names mark a page's wrapper while the question is open, and quoted posts.
     private static bool IsBanner(IElement element) =>
-        element.QuerySelector("button, input, [role='button'], a[href='#']") is not null
-        && element.QuerySelector("article, main, blockquote") is null;
+        element.QuerySelector("article, main, blockquote") is null
+        && (element.QuerySelector("button, input, [role='button'], a[href='#']") is not null || StandsApart(element));
+
+    // A script may add the buttons. Then the place tells: the headline and the text of the story are elsewhere.
+    private static bool StandsApart(IElement element) =>
+        element.Closest("article, main") is null
+        && element.QuerySelector("h1") is null
+        && element
+            .Owner!.QuerySelectorAll("p")
+            .Any(other => !element.Contains(other) && other.TextContent.Length >= MinProse);
 
     // Some sites open their articles in a dialog above the front page.
     private static bool HoldsArticle(IElement element, string title) =>
