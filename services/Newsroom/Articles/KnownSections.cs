@@ -10,6 +10,8 @@ namespace Broadsheet.Newsroom.Articles;
 /// <summary>Tells a section that the site has from a typo.</summary>
 internal sealed class KnownSections(IngestionClient api, IOptions<SiteOptions> site)
 {
+    private const int MaxSections = 200;
+
     /// <summary>Whether the site has no section with these names.</summary>
     public async Task<bool> IsNewAsync(IEnumerable<string> names)
     {
@@ -24,5 +26,18 @@ internal sealed class KnownSections(IngestionClient api, IOptions<SiteOptions> s
             && !isDefault
             && (await api.Terms(TermKind.Section).FindAsync(TermReport.ToId(path))).Problem?.Status
                 == StatusCodes.Status404NotFound;
+    }
+
+    /// <summary>The names of each section, the outermost first.</summary>
+    public async Task<List<string[]>> ListAsync()
+    {
+        var used = await api.Terms(TermKind.Section).ListAsync(MaxSections);
+        var configured = site.Value.GetTaxonomy().ListSections().Select(section => section.Value.Names.ToArray());
+        return
+        [
+            .. configured,
+            [DefaultSection.GetName(site.Value, site.Value.Language)],
+            .. used.Value?.Items.Select(term => term.Parents.Append(term.Name).ToArray()) ?? [],
+        ];
     }
 }

@@ -25,4 +25,7 @@ public sealed record DraftComment(
 {
     /// <summary>Ids of the people whom it mentions with <c>@</c>, and who have not commented since.</summary>
     public IReadOnlyList<string>? WaitsFor { get; init; }
+
+    /// <summary>Names of the people whom it mentions in vain, because they cannot open the draft's section.</summary>
+    public IReadOnlyList<string>? Unreached { get; init; }
 }

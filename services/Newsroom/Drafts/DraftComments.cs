@@ -61,9 +61,13 @@ internal sealed class DraftComments(
                 told = named.FindAll(person =>
                     !isRepeated && person.Id != actor.Id && person.Reaches(draft.SectionPath)
                 );
-                return isRepeated
-                    ? draft
-                    : Add(draft, comment with { WaitsFor = told.Select(person => person.Id).ToList() });
+                var unreached = named.FindAll(person => !person.Reaches(draft.SectionPath));
+                var addressed = comment with
+                {
+                    WaitsFor = told.ConvertAll(person => person.Id),
+                    Unreached = unreached is [] ? null : unreached.ConvertAll(person => person.Name),
+                };
+                return isRepeated ? draft : Add(draft, addressed);
             },
             cancellation
         );

@@ -230,7 +230,11 @@ internal sealed class DraftOpener(
         var tag = details.State is ArticleStates.Review or ArticleStates.Rejected ? details.ReviewTag : null;
         draft = DraftRules.SetArticle(draft, json, actor) with
         {
-            Origin = new(json, DraftArticle.Hash(details.Article!)) { ReviewTag = tag },
+            Origin = new(json, DraftArticle.Hash(details.Article!))
+            {
+                ReviewTag = tag,
+                WaitingNotes = draft.Origin?.WaitingNotes,
+            },
             State = DraftState.Published,
             SectionPath = details.ReadSectionPath()!,
             WaitsFor = null,

@@ -19,8 +19,8 @@ public sealed record DraftOrigin(string Article, Dictionary<string, string> Stor
     /// <summary>The scheduled change that holds the edits. Publishing again replaces it.</summary>
     public string? PlanId { get; init; }
 
-    /// <summary>The notes of a change that was taken off the schedule. They wait with its edits.</summary>
-    public IReadOnlyList<ArticleNote>? UnscheduledNotes { get; init; }
+    /// <summary>The notes of a change that was unscheduled, or has not come through. They wait with its edits.</summary>
+    public IReadOnlyList<ArticleNote>? WaitingNotes { get; init; }
 
     /// <summary>The fields of an article that somebody has changed since.</summary>
     internal IEnumerable<string> FindChanged(JsonObject article) =>

@@ -109,7 +109,7 @@ internal sealed class DraftSchedule(
         var notes = plans.FirstOrDefault(plan => plan.Id == planId)?.Notes;
         var kept = await store.ChangeAsync(
             draft.Id,
-            known => known with { Origin = known.Origin! with { UnscheduledNotes = notes } },
+            known => known with { Origin = known.Origin! with { WaitingNotes = notes ?? known.Origin.WaitingNotes } },
             CancellationToken.None
         );
         return kept.Ok ? await api.Articles.CancelPlanAsync(draft.ArticleId!, planId) : kept.Problem;

@@ -56,7 +56,7 @@ internal sealed class SetupChecklist(
             || own.Theme != Defaults.Theme
             || (isOwn && (own.Logo ?? own.Colour.Light ?? own.Css) is not null);
         var legal = LegalPages.Resolve(records, own.Language);
-        var hasRelay = mailer.Relay is not null && mailer.ReachesReaders && relay.Problem is null;
+        var hasRelay = mailer.Relay is not null && mailer.ReachesReaders && relay.IsWorking;
         List<SetupStep> steps =
         [
             new("name", "/newsroom/settings", own.Name != Defaults.Name && own.Name != SampleName),
@@ -110,10 +110,12 @@ internal sealed class SetupChecklist(
         ];
     }
 
-    // The samples are articles too, so only one that was published here counts.
+    // The samples are articles too, so only those that a person has published or imported count.
     private async Task<bool> HasPublishedAsync()
     {
-        var published = new DocumentQuery<AuditEntry>(AuditEntry.ByAction.Is("draft.Published"))
+        var published = new DocumentQuery<AuditEntry>(
+            AuditEntry.ByAction.In(["draft.Published", "inbox.published", "import.started"])
+        )
         {
             Limit = 1,
             IsScan = true,

@@ -55,6 +55,16 @@ internal sealed class BlockForms(
         var found = await overviews.FindAsync(id);
         if (found.Value is not { } front)
             return PageResults.Error(found.Problem!);
+        if (await BlockTables.FindAsync(block, api) is { Tables: var tables })
+        {
+            // The form offers the tables of the story that was chosen when it was drawn.
+            var isPicked = fields.ContainsKey("table") && fields["tablesOf"].All(block.ArticleIds.Contains);
+            var number = isPicked ? block.Table!.Value : 1;
+            block = block with { Table = number, TableId = tables.ElementAtOrDefault(number - 1)?.Id };
+            var isMissing = block.TableId is null;
+            if (fields.ContainsKey("save") && (isMissing || (!isPicked && tables.Count > 1)))
+                return Render(front, block, state, new(text[tables is [] ? "blocks.noTable" : "blocks.pickTable"]));
+        }
         if (!fields.ContainsKey("save"))
             return Render(front, block, state);
 

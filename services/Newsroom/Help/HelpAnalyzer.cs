@@ -28,7 +28,9 @@ internal sealed partial class HelpAnalyzer : Analyzer
     // The manual has one word for each thing. People also bring those of other products, and American spellings.
     private const string OtherWords = """
         login, log in => sign in
-        rollback => rollback, roll back
+        rollback, undo => rollback, undo, roll back
+        backup => backup, back up
+        reset => reset, forgot
         ssl => https, tls
         favicon => icon, logo
         color => colour

@@ -18,6 +18,7 @@ internal sealed class HelpSearch : IDisposable
     public const int MaxLength = 200;
 
     private const int MaxHits = 20;
+    private const int ShortestCorrected = 5;
     private const int ExcerptLength = 280;
 
     // The reference names nearly every word somewhere, and would crowd out the guides.
@@ -41,12 +42,12 @@ internal sealed class HelpSearch : IDisposable
     public List<HelpHit> Find(string query)
     {
         var terms = Analyze(queryAnalyzer, query[..Math.Min(query.Length, MaxLength)]);
+        var (searcher, entries) = index.Value;
+        terms = [.. terms.Select(term => Correct(term, searcher.IndexReader))];
         var anyTerm = new BooleanQuery();
         foreach (var term in terms)
         foreach (var field in Fields)
             anyTerm.Add(new TermQuery(new Term(field.Name, term)) { Boost = field.Weight }, Occur.SHOULD);
-
-        var (searcher, entries) = index.Value;
         return
         [
             .. searcher
@@ -63,6 +64,18 @@ internal sealed class HelpSearch : IDisposable
         textAnalyzer.Dispose();
         queryAnalyzer.Dispose();
         directory.Dispose();
+    }
+
+    // A word that the manual lacks is taken for the one that differs in a single letter.
+    private static string Correct(string term, IndexReader reader)
+    {
+        var typed = new Term("text", term);
+        if (term.Length < ShortestCorrected || reader.DocFreq(typed) > 0)
+            return term;
+        var similar = new FuzzyQuery(typed, maxEdits: 1, prefixLength: 1).Rewrite(reader);
+        var found = new HashSet<Term>();
+        similar.ExtractTerms(found);
+        return found.MaxBy(reader.DocFreq)?.Text ?? term;
     }
 
     private string ChooseExcerpt(ManualSection section, HashSet<string> terms)

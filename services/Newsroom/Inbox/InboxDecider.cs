@@ -62,12 +62,39 @@ internal sealed class InboxDecider(
             return new InboxOutcome(text["inbox.embargoKept", item.Headline], "info");
         if (isRejection)
             return new InboxOutcome(text[isProposal ? "inbox.ignored" : "inbox.rejected", item.Headline], "info");
+        if (!isProposal && await TakeAsProposalAsync(item, at) is { } taken)
+            return taken.Ok ? await DescribeReleaseAsync(item, at, isPlan: true) : taken.Problem;
         var outcome = await DescribeReleaseAsync(item, at, isPlan: isProposal || sent.Value.Plan is not null);
         // The API states the embargo in UTC, and the message already has it in the publication's zone.
         var notice = ChangeNotice.Join(
             sent.Value.ListNotices().Where(one => at is null || one.Code != ChangeNotice.Embargoed)
         );
         return outcome with { Message = $"{outcome.Message} {notice}".Trim() };
+    }
+
+    // A released update of an article that the desk has edited becomes a proposal. The editor has just approved it.
+    private async Task<Result<WriteOutcome>?> TakeAsProposalAsync(InboxItem item, DateTimeOffset? at)
+    {
+        if (item.Version == 0 || await WaitForAsync(item.Id, _ => true) is not { Proposals: > 0 })
+            return null;
+        var proposal = (await reader.FindAsync(item.Id, isProposal: true)).Value;
+        var isSame = (proposal?.Headline, proposal?.Article.Body) == (item.Headline, item.Article.Body);
+        return isSame && proposal is { DroppedEmbargo: null }
+            ? await api.Articles.TakeProposalAsync(item.Id, proposal.Tag, at, proposal.Version)
+            : default(Result<WriteOutcome>?);
+    }
+
+    // The article once Storage has everything that was sent for it, and it meets a condition; null if that takes long.
+    private async Task<ArticleDetails?> WaitForAsync(string id, Func<ArticleDetails, bool> isReady)
+    {
+        for (var start = time.GetTimestamp(); time.GetElapsedTime(start) < ReceiptTimeout; )
+        {
+            var details = await api.Articles.FindAsync(id).OrNullIfUnavailableAsync();
+            if (details is { Waiting: 0, State: not null } && isReady(details))
+                return details;
+            await Task.Delay(ReceiptInterval, time);
+        }
+        return null;
     }
 
     private Problem? FindObstacle(InboxItem item, InboxDecision decision, DateTimeOffset? at)
@@ -95,14 +122,9 @@ internal sealed class InboxDecider(
                 text["inbox.updateScheduled", ("headline", item.Headline), ("time", FormatTime(planned))],
                 "info"
             );
-        for (var start = time.GetTimestamp(); time.GetElapsedTime(start) < ReceiptTimeout; )
-        {
-            var details = await api.Articles.FindAsync(item.Id).OrNullIfUnavailableAsync();
-            if (details is { Waiting: 0, State: not null } stored && Describe(item, stored) is { } outcome)
-                return outcome;
-            await Task.Delay(ReceiptInterval, time);
-        }
-        return new(text["inbox.unconfirmed", item.Headline], "warn");
+        return await WaitForAsync(item.Id, details => Describe(item, details) is not null) is { } stored
+            ? Describe(item, stored)!
+            : new(text["inbox.unconfirmed", item.Headline], "warn");
     }
 
     // Null while the pages have not confirmed the version.

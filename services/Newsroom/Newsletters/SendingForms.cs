@@ -64,7 +64,9 @@ internal sealed class SendingForms(
             new
             {
                 Article = found.Value,
-                Chosen = typed?.GetText("newsletter") ?? context.Request.Query["newsletter"].ToString(),
+                Chosen = typed?.GetText("newsletter")
+                    ?? context.Request.Query["newsletter"].FirstOrDefault()
+                    ?? FindNewsletter(found.Value?.ReadArticle()?.Language),
                 Time = typed?.GetText("time"),
                 Done = done,
                 Reader = typed?.GetText("reader"),
@@ -72,6 +74,14 @@ internal sealed class SendingForms(
             },
             problem
         );
+    }
+
+    // The first newsletter of the edition in which an article appears.
+    private string? FindNewsletter(string? language)
+    {
+        return site.Value.Newsletters.Find(one => GetEdition(one.Language) == GetEdition(language))?.Id;
+
+        string? GetEdition(string? tag) => tag is null ? null : site.Value.EditionFor(tag)?.Language;
     }
 
     public async Task<IResult> SendAsync(IFormCollection form)

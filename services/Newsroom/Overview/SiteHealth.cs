@@ -7,6 +7,8 @@ namespace Broadsheet.Newsroom.Overview;
 /// <summary>Judges the status of the site for the overview. A null is a part that was not read.</summary>
 internal static class SiteHealth
 {
+    private const string Theme = "theme";
+
     private static readonly TimeSpan LongestDelivery = TimeSpan.FromMinutes(2);
 
     // The same as for the alerts and broadsheet doctor.
@@ -37,8 +39,10 @@ internal static class SiteHealth
             .Distinct()
             .ToList();
         yield return new("overview.services", null, troubled is [] ? "good" : "bad", troubled);
-        if (outside is not [])
-            yield return new("overview.outside", null, "bad", [.. outside.Select(one => Describe(one, text))]);
+        if (FindThemeProblem(site) is { } problem)
+            yield return new("settings.field.theme", "/newsroom/settings/design", "bad", [problem]);
+        if (outside.FindAll(one => one.Name != Theme) is [_, ..] others)
+            yield return new("overview.outside", null, "bad", [.. others.Select(one => Describe(one, text))]);
         yield return JudgeDelivery(site, text);
         yield return JudgeSources(site, text);
         if (site.UnreachableMirrors is not [])
@@ -50,6 +54,15 @@ internal static class SiteHealth
             );
         yield return JudgeBackups(site, text);
     }
+
+    /// <summary>The reason why readers do not get the chosen theme, and the remedy; null if they do.</summary>
+    public static string? FindThemeProblem(SiteStatus site) =>
+        site
+            .Processes.SelectMany(process => process.OutsideServices)
+            .FirstOrDefault(one => one is { Name: Theme, Problem: not null })
+            is { } failing
+            ? $"{failing.Problem} {failing.Remedy}"
+            : null;
 
     // An owner connects these services, and their pages have the causes. The others are an operator's business.
     private static string Describe(OutsideServiceStatus outside, UiText text) =>

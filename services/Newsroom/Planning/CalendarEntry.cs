@@ -32,6 +32,8 @@ public sealed record CalendarEntry(
     /// <summary>Whether it is a scheduled change that takes its article off the site.</summary>
     public bool IsTakedown { get; init; }
 
+    public bool IsRetracted { get; init; }
+
     /// <summary>The draft of a planned story.</summary>
     public Draft? Draft { get; init; }
 
@@ -74,7 +76,10 @@ public sealed record CalendarEntry(
     )
     {
         if (article is { State: ArticleStates.Published, FirstPublished: { } date })
-            yield return Create(EntryKind.Published, "article:" + article.Id, article.Headline, date);
+            yield return Create(EntryKind.Published, "article:" + article.Id, article.Headline, date) with
+            {
+                IsRetracted = article.IsRetracted == true,
+            };
         if (article is { State: ArticleStates.Embargoed, Embargo: { } embargo })
             yield return Create(EntryKind.Scheduled, "article:" + article.Id, article.Headline, embargo);
         foreach (var plan in ListActive(article))

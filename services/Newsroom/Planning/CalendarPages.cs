@@ -3,6 +3,7 @@ using Broadsheet.Clients.Ingestion;
 using Broadsheet.Contracts;
 using Broadsheet.Hosting;
 using Broadsheet.Newsroom.Access;
+using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Drafts;
 using Broadsheet.Newsroom.History;
 using Broadsheet.Newsroom.Layout;
@@ -20,16 +21,14 @@ internal sealed class CalendarPages(
     CalendarMover mover,
     StoredArticles stored,
     PeopleDirectory people,
-    IngestionClient api,
     Actor actor,
+    KnownSections sections,
     UiText text,
     HttpContext context,
     IOptions<SiteOptions> site,
     TimeProvider time
 )
 {
-    private const int MaxSections = 200;
-
     private readonly CalendarQuery query = CalendarQuery.Parse(context.Request.Query);
     private readonly CancellationToken cancellation = context.RequestAborted;
 
@@ -38,8 +37,13 @@ internal sealed class CalendarPages(
     public async Task<IResult> AddAsync(IFormCollection form)
     {
         var added = await CreateAsync(form);
+        var hasUnknownName = added.Value?.Headline.Split(' ').Any(word => word is ['#' or '@', _, ..]) == true;
         return added.Ok
-            ? Finish("added", "draft:" + added.Value.Id, PlanRules.ParseDay(added.Value.PlannedDay)!.Value)
+            ? Finish(
+                hasUnknownName ? "addedAsTyped" : "added",
+                "draft:" + added.Value.Id,
+                PlanRules.ParseDay(added.Value.PlannedDay)!.Value
+            )
             : PageResults.RenderForm<CalendarPage>(new { Query = query, Sent = form }, added.Problem);
     }
 
@@ -83,7 +87,7 @@ internal sealed class CalendarPages(
         if (typed.Length > DraftRules.MaxListedText)
             return new Problem(text["history.tooLong", DraftRules.MaxListedText]).At("line");
         var everybody = await people.ListAsync(cancellation);
-        var line = StoryLine.Parse(typed, everybody, typed.Contains('#') ? await ListSectionsAsync() : []);
+        var line = StoryLine.Parse(typed, everybody, typed.Contains('#') ? await sections.ListAsync() : []);
         if (line.Title is "")
             return new Problem(text["calendar.error.title"]).At("line");
         if (PlanRules.ParseDay(form["plannedDay"]) is null)
@@ -113,16 +117,6 @@ internal sealed class CalendarPages(
 
     // Only the API knows the sections that nothing but articles name. So an outage is not caught: even the name of a
     // configured section may be the beginning of another.
-    private async Task<IEnumerable<string[]>> ListSectionsAsync()
-    {
-        var used = await api.Terms(TermKind.Section).ListAsync(MaxSections);
-        var configured = site.Value.GetTaxonomy().ListSections().Select(section => section.Value.Names.ToArray());
-        var usual = DefaultSection.GetName(site.Value, site.Value.Language);
-        return configured
-            .Append([usual])
-            .Concat(used.Value?.Items.Select(term => term.Parents.Append(term.Name).ToArray()) ?? []);
-    }
-
     private IResult Reject(Problem problem) =>
         PageResults.RenderForm<CalendarPage>(new { Query = query }, problem with { Field = null });
 

@@ -225,6 +225,16 @@ internal static class SettingsMap
         {
             Title = "settings.history",
         },
+        new(
+            NavigationPlace.Data,
+            "health",
+            "/newsroom/overview#health",
+            "editors/overview-dashboard",
+            Permissions.Administer
+        )
+        {
+            Title = "overview.health",
+        },
         DeclareOps(NavigationPlace.Data, "failed", "deployment/command-line#failed-messages"),
     ];
 

@@ -223,9 +223,13 @@ internal static class SettingsRoutes
         var saved = await api.Settings.RestoreAsync(earlier, basis);
         if (!saved.Ok)
             return await ShowHistoryAsync(api, null, SettingsForm.AddLabel(saved.Problem, text));
-        if (saved.Value.Version == basis)
+        var isChanged = saved.Value.Version != basis;
+        if (isChanged)
+            await audit.RecordAsync(actor, "settings.restored", ListFields(saved.Value), PageUrl + "/history");
+        if (saved.Value.Warnings?.Any(warning => warning.StartsWith("theme:", StringComparison.Ordinal)) == true)
+            return Results.Redirect(PageUrl + "?done=themeKept");
+        if (!isChanged)
             return Results.Redirect(PageUrl + "?done=unchanged");
-        await audit.RecordAsync(actor, "settings.restored", ListFields(saved.Value), PageUrl + "/history");
         return Results.Redirect(ContentLanguageForms.FindOfferUrl(saved.Value) ?? PageUrl + "?done=restored");
     }
 

@@ -52,7 +52,10 @@ internal sealed class SettingsSearch(HttpContext context, UiText text, IOptions<
         {
             var label = text["settings.field." + field];
             // The manual and the API call a setting by its name.
-            if (words.Contains(field) || Matches(label, text.Find("settings.about." + field)))
+            if (
+                words.Contains(field, StringComparer.OrdinalIgnoreCase)
+                || Matches(label, text.Find("settings.about." + field))
+            )
                 yield return new(label, title, $"{link.Url}#field-{field}");
         }
         var catalog = site.Value.GetTexts().Open(link.LabelSet, text.Language);

@@ -53,6 +53,24 @@ public sealed class UnfinishedOrderTests(FaultySite site) : IClassFixture<Faulty
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_note_of_an_order_that_is_cancelled_or_overtaken_waits_in_the_draft(bool isCancelled)
+    {
+        await story.PostAsync();
+        var draft = await OpenDraftAsync();
+        BeginOutageAt("PATCH /api/articles", CallFault.LostRequest);
+        await draft.PublishAsync(new { note = new { kind = "Correction", text = "The name was wrong." } });
+
+        await (isCancelled ? draft.SendAsync("DELETE /order") : story.SendAsync("PATCH", new { standfirst = "New" }));
+        await EndOutageAsync();
+
+        Assert.Equal("The name was wrong.", (await draft.SendAsync("GET /check"))["waitingNotes.0.text"]);
+        await draft.PublishAsync();
+        await story.WaitForPageAsync("The name was wrong.");
+    }
+
+    [Theory]
     [InlineData("PATCH", """{"status":"Withdrawn"}""")]
     [InlineData("POST /kill", """{"reason":"Wrong"}""")]
     [InlineData("PATCH", """{"embargo":"2072-01-01T00:00:00Z"}""")]

@@ -82,6 +82,7 @@ public sealed class PlanningMailTests(StaffMailSite site) : IClassFixture<StaffM
         Assert.Equal($"{editor.Name} has mentioned you", mail.Subject);
         Assert.DoesNotContain(Secret, mail.TextBody);
         Assert.Empty(await site.ListMailAsync(outsider));
+        Assert.Equal(outsider.Name, (await draft.SendAsync("GET"))["comments.0.unreached.0"]);
         Assert.Empty(await site.ListMailAsync(editor));
         Assert.Contains($"/newsroom/drafts/{draft.Id}", await writer.GetPageAsync("/newsroom?view=waiting"));
 

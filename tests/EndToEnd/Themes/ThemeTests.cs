@@ -43,6 +43,12 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
         var restored = await SendAsync(site, $"POST /api/site/settings/versions/{withSecond}/restore");
         Assert.Equal(first, restored["settings.theme"]);
         Assert.Contains("deleted", restored["warnings.0"]);
+        using var desk = await NewsroomClient.CreateAsync(site, "administrator");
+        var (_, page) = await desk.SendFormAsync(
+            $"/newsroom/settings/history/{withSecond}",
+            ("version", restored["version"]!)
+        );
+        Assert.Contains("theme was deleted", page);
         Assert.Equal(
             first,
             ThemeZip.Read(await site.Operator.GetByteArrayAsync($"{Themes}/{first}/zip")).Value!.Version.Id
@@ -84,7 +90,8 @@ public sealed class ThemeTests(ThemeTests.ThemedSite site) : IClassFixture<Theme
         await site.ExpectTextAsync("/", "<footer>Themed");
         await Doctor.AssertSaysAsync(site, "partials/footer.liquid", "Settings, Design");
         using var desk = await NewsroomClient.CreateAsync(site, "administrator");
-        Assert.Contains("partials/footer.liquid", await desk.GetPageAsync("/newsroom/overview"));
+        foreach (var page in new[] { "/newsroom/overview", "/newsroom/settings/design" })
+            Assert.Contains("partials/footer.liquid", await desk.GetPageAsync(page));
     }
 
     [Fact]

@@ -74,7 +74,13 @@ internal static class EditorApi
         );
         api.MapGet("/articles/{id}", async (string id, IngestionClient ingestion) =>
             (await ingestion.Articles.FindAsync(id))
-                .Then<ArticleDetails>(details => details with { Article = null, Review = null })
+                .Then<ArticleDetails>(details =>
+                    details with
+                    {
+                        Article = new() { ["isRetracted"] = details.IsRetracted() },
+                        Review = null,
+                    }
+                )
                 .ToResult()
         );
     }

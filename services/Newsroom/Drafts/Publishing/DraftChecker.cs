@@ -32,6 +32,7 @@ internal sealed class DraftChecker(
                 .. DraftChecklist.Check(draft, actor, text, site.Value.Language),
                 .. siteChecklist.Check(draft),
                 .. siteChecklist.CheckFiles(files),
+                .. siteChecklist.CheckDeletedFiles(draft, files),
                 .. await siteChecklist.CheckCopyAsync(draft),
                 .. await siteChecklist.CheckTranslationsAsync(draft),
                 .. await siteChecklist.CheckTakenLanguageAsync(draft),
@@ -85,6 +86,9 @@ internal sealed class DraftChecker(
         check = check with { Holds = [.. check.Holds, .. copiedHolds, .. ListInstructions(files, check)] };
         if (!check.IsChanged)
             return check with { Checklist = [] };
+        // A page's slug is its path, which the rules for articles would respell.
+        if (draft.IsPage)
+            result.Remove("slug");
         if (check.Current is null)
             result["guid"] = GetGuid(draft);
         return check.Checklist.Any(item => item.IsRequired) ? check : await AddDryRunAsync(check, result);
@@ -141,7 +145,7 @@ internal sealed class DraftChecker(
         var plan = plans.Value.FirstOrDefault(plan => plan.Id == origin.PlanId);
         var due = plan?.Time ?? (DateTimeOffset?)(item ?? stored)["embargo"];
         var review = item is null ? null : current.ReadReview();
-        var notes = plan is null ? origin.UnscheduledNotes : plan.Notes;
+        var notes = (plan?.Notes ?? []).UnionBy(origin.WaitingNotes ?? [], note => (note.Kind, note.Text)).ToList();
         return check with
         {
             Current = current,
@@ -150,10 +154,13 @@ internal sealed class DraftChecker(
             ReviewTag = item is null ? null : current.ReviewTag,
             Patch = merge.Patch,
             Plan = plan,
-            WaitingNotes = notes ?? [],
-            IsChanged = item is not null || merge.Patch.Count > 0 || notes is not null,
+            WaitingNotes = notes,
+            IsChanged = item is not null || merge.Patch.Count > 0 || notes.Count > 0,
             Conflicts =
-                current.State == ArticleStates.Withdrawn && item is null
+                current
+                    is { State: ArticleStates.Withdrawn }
+                        and ({ IsUnreleased: not true } or { IsWithdrawnBySource: true })
+                && item is null
                     ? [.. merge.Conflicts, "status"]
                     : merge.Conflicts,
             Time = due > time.GetUtcNow() ? due : null,

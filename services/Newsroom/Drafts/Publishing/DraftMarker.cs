@@ -86,6 +86,33 @@ internal sealed class DraftMarker(
         );
     }
 
+    /// <summary>Gives the draft the new notes of an order that has not reached its article.</summary>
+    public Task KeepNotesAsync(StoredOrder order, OrderProgress progress)
+    {
+        var notes = progress
+            .Steps.OfType<PublishStep.ChangeArticle>()
+            .SelectMany(step => step.Change.Notes ?? [])
+            // The article's own notes have their time.
+            .Where(note => note is { Time: null, Text: not null })
+            .Select(note => new ArticleNote
+            {
+                Kind = note.Kind,
+                Time = order.Created,
+                Text = note.Text!,
+                Language = note.Language ?? "",
+                ShowChanges = note.ShowChanges,
+            })
+            .ToList();
+        return notes is []
+            ? Task.CompletedTask
+            : drafts.ChangeAsync(
+                order.DraftId,
+                draft =>
+                    draft.Origin is { } origin ? draft with { Origin = origin with { WaitingNotes = notes } } : draft,
+                CancellationToken.None
+            );
+    }
+
     private static DraftOrigin CreateOrigin(MarkDraft step, StepContext context, ArticleDetails? after)
     {
         var hashes = after is null ? [] : DraftArticle.Hash(after.Article!);

@@ -29,6 +29,20 @@ internal sealed record OrderProgress(IReadOnlyList<PublishStep> Steps, string? A
     [JsonIgnore]
     public bool IsBeforeArticle => Steps.OfType<PublishStep.ArticleStep>().Any();
 
+    /// <summary>The editor's own words for posts and fronts, in the steps that are left.</summary>
+    public IEnumerable<string> ListOwnWords() =>
+        Steps
+            .SelectMany(step =>
+                step switch
+                {
+                    PublishStep.PreparePosts posts => posts.Choices.Select(choice => choice.Text),
+                    PublishStep.ChoosePosts posts => posts.Choices.Select(choice => choice.Text),
+                    PublishStep.ConfirmFronts fronts => fronts.Headlines.Select(front => front.Headline),
+                    _ => [],
+                }
+            )
+            .OfType<string>();
+
     public OrderProgress AddNotices(params IEnumerable<string?> details) =>
         this with
         {

@@ -50,6 +50,13 @@ internal sealed class OrderRunner(OrderStore orders, StepRunner steps, DraftMark
         return run is { Outage: { } outage, Progress.Outcome: null } ? throw new OutageException(outage) : true;
     }
 
+    private async Task KeepWordsAsync(StoredOrder order, OrderProgress progress)
+    {
+        await drafts.KeepNotesAsync(order, progress);
+        if (progress.ListOwnWords().ToList() is [_, ..] words)
+            await drafts.CommentAsync(order, string.Join('\n', [text["order.unsentWords"], .. words]));
+    }
+
     private async Task<OrderRun> RunAsync(RecordLease<StoredOrder> lease, bool isLate)
     {
         var progress = lease.Record.ReadProgress();
@@ -62,11 +69,15 @@ internal sealed class OrderRunner(OrderStore orders, StepRunner steps, DraftMark
             }
             catch (OutageException outage)
             {
+                await drafts.KeepNotesAsync(lease.Record, progress);
                 await lease.ChangeAsync(order => order with { Obstacle = outage.Problem.Detail });
                 return new(progress, Outage: outage.Problem);
             }
             if (!done.Ok && progress.IsBeforeArticle)
             {
+                // An editor who still waits has all that in the dialog.
+                if (isLate)
+                    await KeepWordsAsync(lease.Record, progress);
                 await orders.RemoveAsync(lease.Record);
                 return new(progress, Refusal: done.Problem);
             }

@@ -33,6 +33,16 @@ internal sealed class PublishFronts(
                 .Select(found => new FrontHeadline(found.FrontId, found.Slot.Headline!)),
         ];
 
+    /// <summary>Whether a front goes on showing its headline for a text, so that nobody need confirm it.</summary>
+    public bool Stays(FrontHeadline headline, string articleId, Article? next) =>
+        next is not null
+        && SlotHeadlines
+            .List(records, articleId, time.GetUtcNow())
+            .Any(found =>
+                (found.FrontId, found.Slot.Headline) == (headline.Front, headline.Replaces)
+                && !SlotHeadlines.IsOutdated(found.Slot, next)
+            );
+
     /// <summary>Rejects an order before the article changes.</summary>
     public Problem? Check(IReadOnlyList<FrontHeadline?> headlines, DateTimeOffset? scheduled)
     {

@@ -43,8 +43,10 @@ internal sealed class PublishMailer(
         }
         var ordered = await audience.SendAsync(order);
         // An attempt whose response was lost has begun it.
-        var isOwn = context.IsLate && ordered.Problem?.Code == "sending.twice";
-        if (!ordered.Ok && !isOwn)
+        var isSent = ordered.Problem?.Code == "sending.twice";
+        if (isSent && !context.IsLate)
+            return text.Translate(ordered.Problem!);
+        if (!ordered.Ok && !isSent)
             return new Problem(text["newsletters.notOrdered", text.Translate(ordered.Problem).Detail]);
         var name = site.Value.FindNewsletter(newsletter)?.Name ?? newsletter;
         await audit.RecordAsync(context.Order, 1, "sending.ordered", name, $"/newsroom/articles/{context.ArticleId}");

@@ -91,7 +91,7 @@ internal static class PublishPlanner
             {
                 Kind = note.Kind,
                 Text = note.Text,
-                Language = note.Language,
+                Language = note.Language is "" ? null : note.Language,
                 ShowChanges = note.ShowChanges,
             })
             .Append(choices.Note)

@@ -239,6 +239,14 @@ internal sealed partial class SiteChecklist(
         return files.Select(CheckRecording).OfType<ChecklistItem>().Concat(terms);
     }
 
+    /// <summary>Names the links to files that have been deleted since the draft got them.</summary>
+    public IEnumerable<ChecklistItem> CheckDeletedFiles(Draft draft, IReadOnlyList<MediaItem> files)
+    {
+        var linked = LinkedDocument.ListIds((string?)DraftArticle.Parse(draft.Article)["body"] ?? "");
+        var hasDeleted = files.Count < MaxFiles && linked.Except(files.Select(file => file.Id)).Any();
+        return hasDeleted ? [new(text["check.deletedFile"], null, false)] : [];
+    }
+
     // Never required: the text of breaking news must not wait for its video.
     private ChecklistItem? CheckRecording(MediaItem file)
     {

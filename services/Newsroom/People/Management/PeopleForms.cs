@@ -5,6 +5,7 @@ using Broadsheet.Newsroom.Access;
 using Broadsheet.Newsroom.Articles;
 using Broadsheet.Newsroom.Layout;
 using Broadsheet.Newsroom.Mail.Sending;
+using Broadsheet.Site.Urls;
 
 namespace Broadsheet.Newsroom.People.Management;
 
@@ -104,8 +105,15 @@ internal static class PeopleForms
         if (form.ContainsKey("newSection") || !PersonFields.AreSections(names))
             return null;
         foreach (var name in names.Except(form.GetList("formerSections") ?? []))
-            if (await sections.IsNewAsync(name.Split('/')))
-                return new Problem(text["people.newSection", name], StatusCodes.Status409Conflict).At("sections");
+        {
+            if (!await sections.IsNewAsync(name.Split('/')))
+                continue;
+            var meant = (await sections.ListAsync()).Find(known => Slug.Create(known[^1]) == Slug.Create(name));
+            var message = meant is null
+                ? text["people.newSection", name]
+                : text["people.subsection", string.Join('/', meant)];
+            return new Problem(message, StatusCodes.Status409Conflict).At("sections");
+        }
         return null;
     }
 

@@ -5,6 +5,13 @@ import type { Draft } from './model';
 import type { SaveStatus } from './saver';
 import { attempt, notify, type Session, setText } from './session';
 
+interface StoredState {
+  state?: string;
+  plans?: number;
+  stoppedPlans?: number;
+  article?: { isRetracted: boolean };
+}
+
 // By the state of a draft, or that of its article.
 const tones: Record<string, string | undefined> = {
   InReview: 'info',
@@ -68,7 +75,7 @@ export class Bar {
     show(state === 'Draft' && storedId ? 'draft.edits' : `state.${state}`, tones[state]);
     if (!storedId) return;
     const path = articleId ? `/articles/${articleId}` : `${this.session.path}/schedule`;
-    request<{ state?: string; plans?: number; stoppedPlans?: number }>('GET', path).then(
+    request<StoredState>('GET', path).then(
       article => {
         if (shown !== this.shownState || !article.state) return;
         const isOnSite = article.state === 'published' || article.state === 'embargoed';
@@ -77,7 +84,8 @@ export class Bar {
         // The step of the review matters more, unless readers do not get the article.
         if (state !== 'Published' && (state !== 'Draft' || isOnSite)) return;
         const isPlanned = (article.plans ?? 0) > (article.stoppedPlans ?? 0);
-        if (article.state === 'published' && isPlanned) show('draft.article.planned', 'info');
+        if (article.state === 'published' && article.article?.isRetracted) show('publish.kind.Retraction', 'bad');
+        else if (article.state === 'published' && isPlanned) show('draft.article.planned', 'info');
         else show(`draft.article.${article.state}`, tones[article.state]);
       },
       // The draft's own state stays, which is true too.

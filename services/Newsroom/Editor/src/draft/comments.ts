@@ -146,9 +146,12 @@ export class Comments {
       'li',
       { id: `comment-${thread.id}`, className: thread.isResolved ? 'resolved' : '' },
       thread.quote ? h('blockquote', { dir: 'auto' }, thread.quote) : '',
-      ...[thread, ...replies].flatMap(({ author, time, text }) => [
+      ...[thread, ...replies].flatMap(({ author, time, text, unreached }) => [
         h('p', { className: 'quiet' }, ...this.describeOrigin(author, time)),
         h('p', { dir: 'auto' }, text),
+        unreached
+          ? h('p', { className: 'notice warn' }, t('draft.unreached', new Intl.ListFormat(locale).format(unreached)))
+          : '',
       ]),
       waiting.length > 0 && !thread.isResolved
         ? h('p', { className: 'quiet' }, t('draft.waitsFor', new Intl.ListFormat(locale).format(waiting)))

@@ -10,7 +10,7 @@ interface FrontHeadline {
 export function readFrontHeadlines(form: HTMLFormElement): FrontHeadline[] {
   return listFronts(form).flatMap(fields => {
     const headline = findHeadline(fields).value.trim();
-    if (headline === '' && !findKept(fields).checked) return [];
+    if (headline === '' && !findKept(fields)?.checked) return [];
     const { front, replaces } = fields.dataset;
     return [{ front, replaces, headline: headline === '' ? null : headline }];
   });
@@ -21,7 +21,8 @@ export function restoreFrontHeadlines(form: HTMLFormElement, headlines: FrontHea
     const { front, replaces } = fields.dataset;
     const typed = headlines.find(one => one.front === front && one.replaces === replaces);
     findHeadline(fields).value = typed?.headline ?? '';
-    findKept(fields).checked = typed?.headline === null;
+    const kept = findKept(fields);
+    if (kept) kept.checked = typed?.headline === null;
   }
 }
 
@@ -32,4 +33,4 @@ export function showFrontHeadlines(form: HTMLFormElement, isNow: boolean): void 
 
 const listFronts = (form: HTMLFormElement) => [...form.querySelectorAll<HTMLElement>('[data-front]')];
 const findHeadline = (fields: HTMLElement) => find<HTMLInputElement>('[name=frontHeadline]', fields);
-const findKept = (fields: HTMLElement) => find<HTMLInputElement>('[name=frontKept]', fields);
+const findKept = (fields: HTMLElement) => fields.querySelector<HTMLInputElement>('[name=frontKept]');

@@ -10,6 +10,7 @@ export interface Comment {
   parent?: string;
   isResolved: boolean;
   waitsFor?: string[];
+  unreached?: string[];
 }
 
 /** A draft, see DraftReport.cs. */
