@@ -114,6 +114,7 @@ nav:
       - reference/theme-design.md
       - reference/backup-rules.md
       - reference/outages.md
+      - reference/open-pages.md
       - reference/support.md
   - Reference:
       - settings.md
