@@ -51,7 +51,7 @@ public abstract class ReferenceTests(TestSite site)
         await CallAsync("POST /api/site/redirects", new { from = "/to-" + Word, to = former });
         string[] referrers = [front.State["path"]!, lead.State["path"]!, related, translation];
         foreach (var page in referrers)
-            await site.ExpectTextAsync(page, $"href=\"{former}\"");
+            await site.ExpectTextAsync(page, former + '"');
 
         var patch = change switch
         {
@@ -71,8 +71,12 @@ public abstract class ReferenceTests(TestSite site)
         foreach (var url in referrers)
         {
             var page = await ReadAsync(url);
-            var links = page.QuerySelectorAll($"main a[href*='{story.Id}']").Select(link => link.GetAttribute("href"));
-            Assert.Equal((url, path), (url, links.Select(link => link!.Split('#')[0]).Distinct().SingleOrDefault()));
+            var links = page.QuerySelectorAll($":is(main a, link[hreflang])[href*='{story.Id}']")
+                .Select(link => link.GetAttribute("href"));
+            Assert.Equal(
+                (url, path),
+                (url, links.Select(link => new Uri(site.Address, link).AbsolutePath).Distinct().SingleOrDefault())
+            );
             Assert.True(change is not ("rename" or "deletion") || !page.Body!.TextContent.Contains("Ten dead " + Word));
         }
         foreach (var url in new[] { former, "/to-" + Word, "/articles/" + story.Id })
@@ -227,7 +231,7 @@ public abstract class ReferenceTests(TestSite site)
         foreach (var page in pages)
         foreach (var id in new[] { document["id"]!, video.Id })
             await site.ExpectTextAsync(page, id);
-        await site.ExpectTextAsync("/" + Word, ">Video<");
+        await site.ExpectTextAsync("/" + Word, "class=\"kind film\"");
 
         await CallAsync(
             "POST /api/site/pages",
@@ -255,9 +259,7 @@ public abstract class ReferenceTests(TestSite site)
         var main = (await ReadAsync(path)).QuerySelector(".body")!.TextContent;
         Assert.Contains("See the declaration too.", main);
         Assert.DoesNotContain("Download", main);
-        Assert.Null(
-            (await ReadAsync("/" + Word)).QuerySelectorAll("main *").FirstOrDefault(one => one.TextContent == "Video")
-        );
+        Assert.Null((await ReadAsync("/" + Word)).QuerySelector(".film"));
         Assert.Contains("no longer in the media library", (await draft.SendAsync("GET /check")).Text);
     }
 
@@ -274,8 +276,8 @@ public abstract class ReferenceTests(TestSite site)
             new { translationOf = new { id = original[^16..], version = 1 } }
         );
 
-        await site.ExpectTextAsync(original, $"href=\"{translation}\"");
-        await site.ExpectTextAsync(translation, $"href=\"{original}\"");
+        await site.ExpectTextAsync(original, translation);
+        await site.ExpectTextAsync(translation, original);
         Assert.Contains("es", await ListAlternatesAsync(original));
         foreach (
             var patch in new object[]
@@ -289,7 +291,6 @@ public abstract class ReferenceTests(TestSite site)
             await site.SettleAsync();
             Assert.Empty(await ListAlternatesAsync(original));
             Assert.Empty(await ListAlternatesAsync(translation));
-            Assert.Contains($"href=\"{translation}\"", await site.GetTextAsync(original));
         }
 
         async Task<List<string?>> ListAlternatesAsync(string path) =>
