@@ -9,7 +9,7 @@ public sealed partial record LinkedDocument : ExtensibleRecord
     public required string MediaId { get; init; }
 
     /// <summary>
-    /// Ids of the files that a cleaned body links to. Any host counts, because the site's URL may have changed.
+    /// Ids of the files that a body links to. Any host counts, because the site's URL may have changed.
     /// </summary>
     public static IEnumerable<string> ListIds(string body) =>
         !body.Contains("/media/", StringComparison.Ordinal)
@@ -43,7 +43,7 @@ public sealed partial record LinkedDocument : ExtensibleRecord
     private static partial Regex WholeLink();
 
     [GeneratedRegex(
-        "<a href=\"https?://[^/\"]+(?<path>/media/(?<id>[0-9a-f]{32})/[^/\".]+\\.(?<extension>[a-z0-9]+))[\"?#]",
+        "<a href=\"(?:https?://[^/\"]+)?(?<path>/media/(?<id>[0-9a-f]{32})/[^/\".]+\\.(?<extension>[a-z0-9]+))[\"?#]",
         RegexOptions.None,
         RegexTimeout.Milliseconds
     )]
