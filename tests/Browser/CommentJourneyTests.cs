@@ -31,6 +31,25 @@ public sealed class CommentJourneyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Signing_out_clears_an_unsent_comment()
+    {
+        var thread = await TestThread.PublishAsync(browser.Site);
+        var path = await browser.Site.WaitForPathAsync(thread.Story.Id);
+        var page = await browser.OpenAsync(path);
+        await page.GetByLabel("Your comment").FillAsync("At last!");
+        await SendAsNewcomerAsync(page, "Ada", "ada@readers.example");
+        await page.GotoAsync(path);
+        await page.GetByLabel("Your comment").FillAsync("Unsent");
+        await page.GotoAsync("/_account/me");
+        const string Kept = "JSON.stringify(sessionStorage)";
+        Assert.Contains("Unsent", await page.EvaluateAsync<string>(Kept));
+
+        await page.Locator("[data-sign-out] button").ClickAndWaitAsync();
+
+        Assert.DoesNotContain("Unsent", await page.EvaluateAsync<string>(Kept));
+    }
+
+    [Fact]
     public async Task A_first_comment_is_approved_by_keyboard_answered_and_shown_below_the_article_in_every_theme()
     {
         var thread = await TestThread.PublishAsync(browser.Site, new { headline = "The ferry is back" });

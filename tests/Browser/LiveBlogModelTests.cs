@@ -21,6 +21,7 @@ public sealed class LiveBlogModelTests(BrowserFixture browser) : IClassFixture<B
               .map(post => `${post.id} ${post.className} ${words(post)}`);
           const read = page => JSON.stringify([
             page.title, list(page, 'main :is(h1, .standfirst, .story > .body > p, #notes span)', one => one.textContent),
+            list(page, 'main header .meta time', time => time.dateTime),
             posts(page, '[data-pinned]'), posts(page, '[data-posts]'),
             list(page, '.key-events li a', link => link).filter(link => !waiting.some(id => link.href.endsWith(id)))
               .map(link => link.lastChild.textContent),
@@ -83,6 +84,19 @@ public sealed class LiveBlogModelTests(BrowserFixture browser) : IClassFixture<B
         await page.Clock.RunForAsync(60_000);
         await Expect(page.Locator("[data-posts-notice]")).ToContainTextAsync("1 new post");
         await page.AssertAccessibleAsync("live-blog-notices");
+    }
+
+    [Fact]
+    public async Task The_link_to_the_newest_post_has_the_time_that_the_post_shows()
+    {
+        var url = (await OpenAsync()).Url;
+        var page = await (await browser.CreateContextAsync(new() { TimezoneId = "Asia/Tehran" })).NewPageAsync();
+
+        await page.GotoAsync(url);
+
+        var time = page.Locator(".post time").First;
+        await Expect(time).ToContainTextAsync("·");
+        await Expect(page.Locator(".newest-post time")).ToHaveTextAsync((await time.TextContentAsync())![..5]);
     }
 
     private async Task<IPage> OpenAsync()

@@ -73,7 +73,7 @@ public abstract class ArticleDeskTests(TestSite site)
     private static string GetOtherMembers(JsonNode state)
     {
         var article = state["article"]!.DeepClone().AsObject();
-        foreach (var member in new[] { "headline", "version", "updated", "path" })
+        foreach (var member in new[] { "headline", "version", "updated", "refiled", "path" })
             article.Remove(member);
         return article.ToJsonString();
     }

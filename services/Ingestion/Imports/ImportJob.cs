@@ -21,6 +21,9 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
 
     private static readonly TimeSpan RetryPeriod = TimeSpan.FromDays(7);
 
+    /// <summary>Whether it runs again for the media that it missed.</summary>
+    public bool IsRetry { get; init; }
+
     /// <summary>False once the job has ended and its spool is deleted.</summary>
     public bool HasSpool { get; init; } = true;
 
@@ -86,6 +89,7 @@ internal sealed record ImportJob(string Id, ArchiveImport Status, ImportOrder Or
             Batches = Batches,
             Entries = Entries,
             IsSpooled = true,
+            IsRetry = true,
         };
 
     public ImportJob Start(DateTimeOffset now) =>

@@ -18,6 +18,17 @@ internal sealed class ImportTally
         Notes.Add(new(ImportNote.Skipped, post.Article.Headline, reason));
     }
 
+    /// <summary>Reports an article that was changed here while some of its media were missing.</summary>
+    public void SkipWithoutMedia(ImportPost post)
+    {
+        var text = new Finding(
+            "import.unplacedMedia",
+            "Its missing files have arrived, but it was changed or released here. Add them from the media library."
+        );
+        Skipped++;
+        Notes.Add(new(ImportNote.Missing, post.Article.Headline, text));
+    }
+
     /// <summary>Reports a known draft or page of which the site now has more media files.</summary>
     public void NoteLateMedia(ImportPost post)
     {

@@ -107,6 +107,8 @@ internal sealed class PostImporter(
             tally.Added++;
             return Create(job, post, hash, version: 1);
         }
+        var isChangedHere =
+            known?.Version > knownVersion || known?.PartOf is not null || item?.State == ReviewItem.Released;
         // This job stored it, and was interrupted before it could say so.
         if (hash == knownHash && (known?.Received ?? item?.Since) >= job.Status.Started)
             tally.Added++;
@@ -114,7 +116,9 @@ internal sealed class PostImporter(
             tally.Skipped++;
         else if (known is null)
             tally.Skip(post, new Finding("import.rejectedHere", "It was rejected in review here."));
-        else if (known.Version > knownVersion || known.PartOf is not null || item?.State == ReviewItem.Released)
+        else if (isChangedHere && job.IsRetry)
+            tally.SkipWithoutMedia(post);
+        else if (isChangedHere)
             tally.Skip(
                 post,
                 new Finding(

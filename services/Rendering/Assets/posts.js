@@ -7,13 +7,13 @@
   const pinned = /** @type {HTMLElement} */ (section.querySelector('[data-pinned]'));
   const list = /** @type {HTMLElement} */ (section.querySelector('[data-posts]'));
   const [headline, newest, keyEvents, pagination] = ['main h1', '.newest-post', '.key-events', '[data-posts] + *'];
-  const [standfirst, keyPoints, notes] = ['main .standfirst', 'main .points', '#notes'];
+  const [standfirst, dates, keyPoints, notes] = ['main .standfirst', 'main header .meta', 'main .points', '#notes'];
   const summary = '.body:has(~ .posts) > *';
   const longestPause = 30e3;
 
   /** The server's markup of each element, which site.js then changes by rewriting its times. */
   const sources = new WeakMap();
-  const parts = [headline, newest, standfirst, keyPoints, summary, keyEvents, '.post', pagination, notes];
+  const parts = [headline, newest, standfirst, dates, keyPoints, summary, keyEvents, '.post', pagination, notes];
   for (const part of document.querySelectorAll(parts.join())) sources.set(part, part.outerHTML);
   /** @type {Map<string, { revision: number, isWithdrawn?: boolean }>} The newest state of each post, by element id. */
   const announced = new Map();
@@ -171,6 +171,10 @@
     replacePart(headline, page.querySelector(headline));
     replacePart(standfirst, page.querySelector(standfirst), part => title?.after(part));
     replacePart(newest, page.querySelector(newest));
+    const lines = [...document.querySelectorAll(dates)];
+    const freshLines = [...page.querySelectorAll(dates)].map((fresh, index) => update(lines[index] ?? null, fresh));
+    lines.at(-1)?.after(...freshLines.slice(lines.length));
+    for (const line of lines.slice(freshLines.length)) line.remove();
     replacePart(keyPoints, page.querySelector(keyPoints), part => text.before(part));
     replacePart(notes, page.querySelector(notes), part => section.after(part));
     const unused = new Set(text.children);

@@ -1,5 +1,6 @@
 using Broadsheet.Tests.EndToEnd.Comments;
 using Broadsheet.Tests.EndToEnd.Guarantees;
+using Broadsheet.Tests.EndToEnd.Imports;
 using Broadsheet.Tests.EndToEnd.Mail;
 using Broadsheet.Tests.EndToEnd.Members;
 using Broadsheet.Tests.EndToEnd.Newsletters;
@@ -11,6 +12,27 @@ namespace Broadsheet.Tests.EndToEnd.Connections;
 /// <summary>An administrator enters the relay while the site runs.</summary>
 public sealed class RelayConnectionTests
 {
+    [Fact]
+    public async Task The_checklist_ticks_an_import_and_a_working_relay_but_no_dead_one()
+    {
+        using var working = new ScriptedRelay();
+        using var dead = new ScriptedRelay();
+        dead.Reply = (_, _) => Task.FromResult<string?>(ScriptedRelay.HangUp);
+        await using var site = new OneProcessSite();
+        await site.InitializeAsync();
+        using var owner = await NewsroomClient.CreateAsync(site, "administrator");
+        var export = new TestExport("https://bell.example");
+
+        await owner.ConnectAsync(dead, more: ("untested", "on"));
+        await site.ImportAsync(export.WordPress(export.Post(1, "Regatta")));
+
+        Assert.DoesNotContain("class=\"done\" id=\"mail\"", await owner.GetPageAsync("/newsroom/setup"));
+        await owner.ConnectAsync(working);
+        await site.SettleAsync();
+        var page = await owner.GetPageAsync("/newsroom/setup");
+        Assert.All(["mail", "article"], step => Assert.Contains($"class=\"done\" id=\"{step}\"", page));
+    }
+
     [Fact]
     public async Task A_change_is_confirmed_audited_and_announced_and_takes_no_password_elsewhere()
     {

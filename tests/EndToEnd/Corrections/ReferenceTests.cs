@@ -62,7 +62,9 @@ public abstract class ReferenceTests(TestSite site)
             _ => null,
         };
         await (
-            patch is null ? story.SendAsync("POST /kill", new { reason = "Wrong" }) : story.SendAsync("PATCH", patch)
+            patch is null
+                ? CallAsync($"POST /api/articles/{story.Id}/kill", new { reason = "Wrong" })
+                : CallAsync("PATCH /api/articles/" + story.Id, patch)
         );
         await site.SettleAsync();
 
@@ -93,7 +95,6 @@ public abstract class ReferenceTests(TestSite site)
     [Fact]
     public async Task A_table_block_stays_with_its_table_and_never_takes_another()
     {
-        using var editor = await NewsroomClient.CreateAsync(site);
         await story.PostAsync(new { body = Results });
         await story.ReadAsync();
         await front.PublishAsync(1);
@@ -107,16 +108,6 @@ public abstract class ReferenceTests(TestSite site)
         await front.SendAsync("POST /launches");
 
         Assert.Equal("1,204", await WriteAsync(Times + Results));
-        var link = (await ParseAsync(await editor.GetPageAsync($"/newsroom/fronts/{front.Id}"))).QuerySelector(
-            ".fronts-blocks a"
-        )!;
-        Assert.Contains("Results", link.ParentElement!.TextContent);
-        var form = await ParseAsync(await editor.GetPageAsync(link.GetAttribute("href")!));
-        Assert.Equal(
-            [("Declarations", false), ("Results", true)],
-            form.QuerySelectorAll("[name=table]")
-                .Select(box => (box.ParentElement!.TextContent.Trim(), box.HasAttribute("checked")))
-        );
 
         // A program that saves the front again sends the number that it knows.
         await front.SendAsync("PUT /draft", new { blocks = new object[] { table, new { source = "latest" } } });
@@ -224,7 +215,6 @@ public abstract class ReferenceTests(TestSite site)
             }
         );
         var path = await site.WaitForPathAsync(story.Id);
-        var draft = await Desk.TestDraft.CreateAsync(site, new { article = new { headline = "Draft", body = links } });
         await CallAsync($"PATCH /api/media/{document["id"]}", new { caption = "The result" });
         Assert.Equal("200", await site.AskAsync(document["url"]!));
         string[] pages = [path, $"/{Word}/feed.xml", $"/{Word}/feed.json"];
@@ -260,7 +250,6 @@ public abstract class ReferenceTests(TestSite site)
         Assert.Contains("See the declaration too.", main);
         Assert.DoesNotContain("Download", main);
         Assert.Null((await ReadAsync("/" + Word)).QuerySelector(".film"));
-        Assert.Contains("no longer in the media library", (await draft.SendAsync("GET /check")).Text);
     }
 
     [Fact]

@@ -1,4 +1,6 @@
 using System.Net;
+using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
 using Broadsheet.Tests.EndToEnd.Planning;
 using Broadsheet.Tests.EndToEnd.Shapes;
 using Broadsheet.Tests.EndToEnd.Urls;
@@ -64,6 +66,57 @@ public sealed class TruthfulScreenTests(OneProcessSite site) : IClassFixture<One
         );
         foreach (var format in new[] { ".ninjs.json", ".newsml.xml" })
             Assert.Contains("Retraction: First " + story.Marker, await site.GetTextAsync(path + format));
+    }
+
+    [Fact]
+    public async Task A_table_block_is_named_and_picked_by_its_caption()
+    {
+        const string Results = "<table><caption>Results</caption><tr><td>Harker<td>1,204</table>";
+        var front = new TestFront(site);
+        var articleIds = new[] { await front.PostAsync(new { body = Results }) };
+        await front.PublishAsync(1);
+        await front.SendAsync(
+            "PUT /draft",
+            new
+            {
+                blocks = new[]
+                {
+                    new
+                    {
+                        source = "chosen",
+                        articleIds,
+                        table = 1,
+                    },
+                },
+            }
+        );
+
+        var body = "<table><caption>Declarations</caption><tr><td>North<td>02:10</table>" + Results;
+        await site.CallAsync(200, "PATCH /api/articles/" + articleIds[0], new { body });
+
+        var link = (await ParseAsync($"/newsroom/fronts/{front.Id}")).QuerySelector(".fronts-blocks a")!;
+        Assert.Contains("Results", link.ParentElement!.TextContent);
+        var choices = (await ParseAsync(link.GetAttribute("href")!)).QuerySelectorAll("[name=table]");
+        Assert.Equal(
+            [("Declarations", false), ("Results", true)],
+            choices.Select(box => (box.ParentElement!.TextContent.Trim(), box.HasAttribute("checked")))
+        );
+
+        async Task<IDocument> ParseAsync(string path) =>
+            await new HtmlParser().ParseDocumentAsync(await owner.GetPageAsync(path));
+    }
+
+    [Fact]
+    public async Task The_checklist_names_a_link_to_a_deleted_file()
+    {
+        var file = await SendAsync(site, "POST /api/media/documents?name=a.pdf", "%PDF-1.4 Declaration"u8.ToArray());
+        var article = story.Create(new { body = $"<p><a href=\"{file["url"]}\">Declaration</a></p>" });
+        var draft = await TestDraft.CreateAsync(site, new { article });
+        Assert.DoesNotContain("no longer", (await draft.SendAsync("GET /check")).Text);
+
+        await SendAsync(site, "DELETE /api/recordings/" + file["id"]);
+
+        Assert.Contains("no longer in the media library", (await draft.SendAsync("GET /check")).Text);
     }
 
     [Fact]

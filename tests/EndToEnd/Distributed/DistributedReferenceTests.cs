@@ -5,6 +5,7 @@ using Xunit;
 namespace Broadsheet.Tests.EndToEnd.Distributed;
 
 /// <inheritdoc />
-[Collection("distributed")]
 [Trait("level", "all")]
-public sealed class DistributedReferenceTests(HostedDistributedSite site) : ReferenceTests(site);
+public sealed class DistributedReferenceTests(HostedSiteWithAudience site)
+    : ReferenceTests(site),
+        IClassFixture<HostedSiteWithAudience>;

@@ -45,6 +45,25 @@ public sealed class ImportedFileTests(OneProcessSite site)
     }
 
     [Fact]
+    public async Task A_post_that_was_edited_before_its_picture_came_is_named()
+    {
+        using var owner = await NewsroomClient.CreateAsync(site, "administrator");
+        isFaulty = true;
+        var id = await site.ImportAsync(
+            Export.WordPress(Export.Post(1, "Regatta", $"Text. <img src='{Export.GetUploadPath("2.webp")}'>"))
+        );
+        var path = await site.WaitForTargetAsync(Export.GetPermalink(1));
+        await site.CallAsync(200, "PATCH /api/articles/" + path[^16..], new { headline = "Our regatta" });
+
+        isFaulty = false;
+        await site.CallAsync(200, $"POST /api/imports/{id}/retry");
+        await site.WaitForImportAsync(id);
+
+        Assert.Contains("Add them from the media library", await site.ReadReportAsync(id));
+        Assert.Contains("Some posts lack media", await owner.GetPageAsync("/newsroom/imports/" + id));
+    }
+
+    [Fact]
     public async Task An_import_that_misses_a_picture_warns_and_fetches_it_again()
     {
         using var owner = await NewsroomClient.CreateAsync(site, "administrator");
@@ -68,7 +87,7 @@ public sealed class ImportedFileTests(OneProcessSite site)
 
         Assert.Equal(1, (await site.WaitForImportAsync(id)).Counts.MediaStored);
         await site.ExpectTextAsync(await site.WaitForTargetAsync(Export.GetPermalink(1)), "<img");
-        Assert.DoesNotContain("are missing", await owner.GetPageAsync(page));
+        Assert.DoesNotMatch("are missing|lack media", await owner.GetPageAsync(page));
         await site.CallAsync(409, $"POST /api/imports/{id}/retry");
     }
 
