@@ -6,7 +6,6 @@ namespace Broadsheet.Webhooks;
 /// <summary>A message to one subscriber, repeated until it is accepted or too old.</summary>
 internal sealed record Delivery : ExtensibleRecord, IDocument
 {
-    public static readonly DocumentField<Delivery, int> ByAttempts = new(delivery => delivery.Attempts);
     public static readonly DocumentField<Delivery, string?> ByBody = new(delivery => delivery.Body);
     public static readonly DocumentField<Delivery, DateTimeOffset> ByCreated = new(delivery => delivery.Created);
     public static readonly DocumentField<Delivery, DateTimeOffset?> ByDue = new(delivery => delivery.Due);

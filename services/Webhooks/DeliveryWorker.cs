@@ -241,7 +241,16 @@ internal sealed partial class DeliveryWorker(
             return;
         DeliveryAttempt attempt;
         if (subscriber.Topic is null)
+        {
             attempt = await sender.SendMessageAsync(subscriber, delivery, cancellation);
+            bool? isFailing = attempt.IsAccepted ? null : true;
+            if (isFailing != subscriber.IsFailing)
+                await store.Subscribers.ChangeAsync(
+                    subscriber.Id,
+                    stored => stored with { IsFailing = isFailing },
+                    cancellation
+                );
+        }
         else
         {
             FeedSnapshot? newest;

@@ -53,6 +53,9 @@ internal sealed record Subscriber : ExtensibleRecord, IDocument
     /// <summary>Whether a webhook answered 410, so that it gets nothing until an operator resumes it.</summary>
     public bool IsPaused { get; init; }
 
+    /// <summary>True if a webhook's last attempt has failed; otherwise null.</summary>
+    public bool? IsFailing { get; init; }
+
     /// <summary>
     /// Id of the subscription of an address to a topic: the same pair renews it (WebSub, section 5.1).
     /// </summary>

@@ -21,7 +21,7 @@ internal sealed record WebhookReport
     /// <summary>Whether it responded with 410, and gets nothing until a replay resumes it.</summary>
     public bool IsPaused { get; init; }
 
-    /// <summary>In a list, true while its receiver does not accept its messages; otherwise absent.</summary>
+    /// <summary>True while its receiver does not accept its messages; otherwise absent.</summary>
     public bool? IsFailing { get; init; }
 
     /// <summary>
@@ -38,6 +38,7 @@ internal sealed record WebhookReport
             Types = webhook.Types,
             Created = webhook.Created,
             IsPaused = webhook.IsPaused,
+            IsFailing = webhook.IsPaused ? null : webhook.IsFailing,
             Secret = withSecret ? webhook.Secret : null,
         };
 }

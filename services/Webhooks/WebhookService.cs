@@ -13,17 +13,12 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
 
     private const int MaxLabel = 100;
 
-    public async Task<List<WebhookReport>> ListAsync(CancellationToken cancellation)
-    {
-        var reports = new List<WebhookReport>();
-        var webhooks = await store.ListByTagAsync([Subscriber.WebhookTag], cancellation);
-        foreach (var webhook in webhooks.OrderBy(webhook => webhook.Created))
-        {
-            var isFailing = !webhook.IsPaused && await IsFailingAsync(webhook.Id, cancellation);
-            reports.Add(WebhookReport.Create(webhook) with { IsFailing = isFailing ? true : null });
-        }
-        return reports;
-    }
+    public async Task<List<WebhookReport>> ListAsync(CancellationToken cancellation) =>
+        [
+            .. (await store.ListByTagAsync([Subscriber.WebhookTag], cancellation))
+                .OrderBy(webhook => webhook.Created)
+                .Select(webhook => WebhookReport.Create(webhook)),
+        ];
 
     /// <summary>Names the webhooks that fail; null if none does.</summary>
     public async Task<string?> DescribeFailuresAsync(CancellationToken cancellation)
@@ -32,22 +27,6 @@ internal sealed class WebhookService(SubscriberStore store, TimeProvider time)
         return failing is []
             ? null
             : $"Messages are not accepted by {string.Join(", ", failing.Select(WebhookPages.GetName))}.";
-    }
-
-    private async Task<bool> IsFailingAsync(string id, CancellationToken cancellation)
-    {
-        var newest = new DocumentQuery<Delivery>(Delivery.BySubscriberId.Is(id))
-        {
-            OrderBy = Delivery.ByCreated,
-            IsDescending = true,
-            Limit = 1,
-        };
-        // Newer messages wait untried behind one that fails.
-        var retried = newest.And(Delivery.ByAttempts.GreaterThan(0), Delivery.ByDue.IsNot(null));
-        return await store.Deliveries.ListAsync(retried, cancellation) is [_]
-            || (
-                await store.Deliveries.ListAsync(newest, cancellation) is [var last] && DeliveryRetries.IsGivenUp(last)
-            );
     }
 
     public async Task<Result<WebhookReport>> FindAsync(string id, CancellationToken cancellation) =>

@@ -34,7 +34,7 @@ internal static class LivePostRoutes
         if (after is not null && last?.Post.ArticleId != article.Id)
             return TypedResults.Problem("after: give the value of next from the page before.", statusCode: 400);
         var page = await posts.ListAsync(article.Id, last, limit, cancellation);
-        var pinned = after is null && page.Count == limit ? await posts.FindPinnedAsync(article.Id, cancellation) : [];
+        var pinned = after is null ? await posts.FindPinnedAsync(article.Id, cancellation) : [];
         return TypedResults.Ok(
             new PostListPage(page.Select(stored => stored.Post), page.Count < limit ? null : page[^1].Id)
             {

@@ -24,7 +24,10 @@ public sealed class RelayConnectionTests
         var export = new TestExport("https://bell.example");
 
         await owner.ConnectAsync(dead, more: ("untested", "on"));
-        await site.ImportAsync(export.WordPress(export.Post(1, "Regatta")));
+        var id = await site.UploadExportAsync(export.WordPress(export.Post(1, "Regatta")), "?dryRun=true");
+        await site.WaitForImportAsync(id, "ready");
+        await owner.SubmitAsync($"/newsroom/imports/{id}/start");
+        await site.WaitForImportAsync(id);
 
         Assert.DoesNotContain("class=\"done\" id=\"mail\"", await owner.GetPageAsync("/newsroom/setup"));
         await owner.ConnectAsync(working);

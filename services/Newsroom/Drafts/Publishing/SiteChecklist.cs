@@ -123,7 +123,7 @@ internal sealed partial class SiteChecklist(
             .Append(original.Value?.ReadArticle()?.Language);
         var language = (string?)DraftArticle.Parse(draft.Article)["language"] ?? site.Value.Language;
         return taken.Contains(language, StringComparer.OrdinalIgnoreCase)
-            ? [new(text["translate.taken"], "language", true)]
+            ? [new(text["translate.taken"], "language", false)]
             : [];
     }
 
