@@ -23,7 +23,7 @@ internal sealed class ImportTally
     {
         var text = new Finding(
             "import.unplacedMedia",
-            "Its missing files have arrived, but it was changed or released here. Add them from the media library."
+            "Its missing files have arrived, but it was edited here. Add them from the media library."
         );
         Skipped++;
         Notes.Add(new(ImportNote.Missing, post.Article.Headline, text));

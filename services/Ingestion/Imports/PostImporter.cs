@@ -107,8 +107,8 @@ internal sealed class PostImporter(
             tally.Added++;
             return Create(job, post, hash, version: 1);
         }
-        var isChangedHere =
-            known?.Version > knownVersion || known?.PartOf is not null || item?.State == ReviewItem.Released;
+        var isEdited = known?.Version > knownVersion || known?.PartOf is not null;
+        var isChangedHere = isEdited || item?.State == ReviewItem.Released;
         // This job stored it, and was interrupted before it could say so.
         if (hash == knownHash && (known?.Received ?? item?.Since) >= job.Status.Started)
             tally.Added++;
@@ -116,6 +116,16 @@ internal sealed class PostImporter(
             tally.Skipped++;
         else if (known is null)
             tally.Skip(post, new Finding("import.rejectedHere", "It was rejected in review here."));
+        else if (job.IsRetry && !isEdited && item is { State: ReviewItem.Released, ReleasedTo: { } readers })
+        {
+            tally.Updated++;
+            var released = post with
+            {
+                Target = ImportTarget.Article,
+                Article = post.Article with { RestrictedTo = readers is [] ? null : readers },
+            };
+            return Create(job, released, hash, knownVersion + 1);
+        }
         else if (isChangedHere && job.IsRetry)
             tally.SkipWithoutMedia(post);
         else if (isChangedHere)

@@ -45,6 +45,38 @@ public sealed class ImportedFileTests(OneProcessSite site)
     }
 
     [Fact]
+    public async Task A_held_post_that_was_released_before_its_picture_came_gets_it_and_keeps_its_readers()
+    {
+        await site.CallAsync(200, "PATCH /api/site/settings", new { accounts = true });
+        using var editor = await NewsroomClient.CreateAsync(site);
+        isFaulty = true;
+        var post = Export.Post(1, "Dossier", $"Closed words. <img src='{Export.GetUploadPath("3.webp")}'>");
+        var id = await site.UploadExportAsync(Export.WordPress(post), "?paidPosts=true");
+        await site.WaitForImportAsync(id);
+        await editor.SendFormAsync(
+            "/newsroom/held-posts",
+            ("words", Export.Run),
+            ("readers", "members"),
+            ("all", "true")
+        );
+        var path = await site.WaitForTargetAsync(Export.GetPermalink(1));
+        var before = await site.CallAsync(200, "GET /api/articles/" + path[^16..]);
+
+        isFaulty = false;
+        await site.CallAsync(200, $"POST /api/imports/{id}/retry");
+        await site.WaitForImportAsync(id);
+        await site.SettleAsync();
+
+        var after = await site.CallAsync(200, "GET /api/articles/" + path[^16..]);
+        Assert.Contains("/media/", after["article.body"]);
+        Assert.Equal(
+            ("published", "members", before["article.updated"]),
+            (after["state"], after["article.restrictedTo.0"], after["article.updated"])
+        );
+        Assert.DoesNotContain("Closed words", await site.GetTextAsync(path));
+    }
+
+    [Fact]
     public async Task A_post_that_was_edited_before_its_picture_came_is_named()
     {
         using var owner = await NewsroomClient.CreateAsync(site, "administrator");

@@ -141,6 +141,12 @@ internal sealed partial class ReviewDesk(
         if (!illustrated.Ok)
             return illustrated.Problem;
         pending = illustrated.Value.AddChanges(report);
+        // Choosing an imported post's readers is no edit, which would make its import's next copy look outdated.
+        if (sent.Article.ImportedVersion is not null && at is null && request.ChangesOnlyAccess())
+        {
+            pending = pending with { Origin = pending.Origin! with { Edit = null } };
+            item = item with { ReleasedTo = pending.Article.RestrictedTo ?? [] };
+        }
         if (await SendAsync(item, pending, by, at, cancellation) is { } conflict)
             return conflict;
         List<ChangeNotice> notices = [.. report.Notices ?? []];
@@ -196,6 +202,7 @@ internal sealed partial class ReviewDesk(
             Since = time.Now(),
             ReleaseAt = at,
             Decision = by,
+            ReleasedTo = item.ReleasedTo,
         };
         await reviews.ChangeAsync(
             item.Id,

@@ -22,4 +22,8 @@ internal sealed record ReviewRequest
 
     /// <summary>The <c>review.tag</c> that was read. The response is 412 if another version has come since.</summary>
     public string? Tag { get; init; }
+
+    internal bool ChangesOnlyAccess() =>
+        Changes is not { ValueKind: JsonValueKind.Object } fields
+        || fields.EnumerateObject().All(field => field.NameEquals("restrictedTo"));
 }

@@ -84,6 +84,12 @@ internal sealed record ReviewItem : ExtensibleRecord, IDocument
     /// <summary>The key or person that decided, and the reason.</summary>
     public string? Decision { get; init; }
 
+    /// <summary>
+    /// For an imported post that was released with no other change: its access levels, or none for everybody. Its
+    /// import may then still add the files that it missed.
+    /// </summary>
+    public IReadOnlyList<string>? ReleasedTo { get; init; }
+
     public static string ComputeTag(PendingArticle pending) =>
         Convert.ToHexStringLower(
             SHA256
