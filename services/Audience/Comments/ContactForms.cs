@@ -9,7 +9,12 @@ namespace Broadsheet.Audience.Comments;
 internal sealed class ContactForms(Visitor visitor, FormPages pages, MessageInbox inbox, DeskReach articles)
 {
     public Task<IResult> ShowAsync(string? version) =>
-        pages.ShowAsync(pages.Create(CommentStep.Contact, new() { ["version"] = version ?? "" }));
+        pages.ShowAsync(
+            pages.Create(
+                CommentStep.Contact,
+                new() { ["version"] = version ?? "", ["email"] = visitor.Reader?.Email ?? "" }
+            )
+        );
 
     public async Task<IResult> SendAsync(IFormCollection form)
     {

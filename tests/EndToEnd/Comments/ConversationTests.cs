@@ -102,6 +102,7 @@ public sealed class ConversationTests(MemberSite site) : MemberTestBase(site), I
         }
 
         Assert.Equal(429, await PostAsync(guest, "/_account/contact", ("text", "One too many")));
+        Assert.Contains($"value=\"{member.Email}\"", await member.Browser.GetPageAsync("/_account/contact"));
         Assert.Equal(200, await PostAsync(member, "/_account/contact", ("text", "From a member")));
         Assert.Equal(200, await PostAsync(guest, "/_account/report-comment?item=" + id, ("reason", "Illegal")));
     }

@@ -21,15 +21,24 @@ public sealed class DerivedDraftTests(OneProcessSite site)
     }
 
     [Fact]
-    public async Task A_translation_cannot_be_published_in_the_language_of_its_original()
+    public async Task The_checklist_names_a_translation_in_the_language_of_its_original()
     {
         using var editor = await NewsroomClient.CreateAsync(site);
         var story = new TestStory(site);
         await story.PostAsync();
         await story.ReadAsync();
-        var translation = await EditedDraft.CreateAsync(editor, new { articleId = story.Id, translateTo = "fa" });
-
-        await translation.SetAsync("language", "en");
+        var translation = await EditedDraft.CreateAsync(
+            editor,
+            new
+            {
+                article = new
+                {
+                    headline = "Copy",
+                    language = "en",
+                    translationOf = new { id = story.Id, version = 1 },
+                },
+            }
+        );
 
         Assert.Contains("already has a version in this language", (await translation.SendAsync("GET /check")).Text);
     }
