@@ -21,12 +21,14 @@ public sealed class NewsroomOverviewTests
         await browser.InitializeAsync();
         var story = new TestStory(browser.Site);
         await story.PostAsync(new { headline = "Ferry runs again" });
-        (await browser.Site.VisitAsync(await browser.Site.WaitForPathAsync(story.Id))).Dispose();
+        var path = await browser.Site.WaitForPathAsync(story.Id);
+        // A click within the site is a read, and no visit.
+        (await browser.Site.VisitAsync(path, browser.Site.Address.ToString())).Dispose();
         // The second request for a page is answered by the fast path.
         foreach (var url in (string[])["/", "/", "/?utm_source=letter&utm_campaign=may"])
             (await browser.Site.VisitAsync(url, url == "/" ? "https://www.search.example/?q=ferry" : null)).Dispose();
         await browser.Site.ExpectAsync("the visits", async () =>
-            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["visits"]!["total"]! == 4
+            (int)(await browser.Site.Operator.GetFromJsonAsync<JsonNode>("/api/reads"))!["visits"]!["total"]! == 3
         );
         await using var tab = await NewsroomPage.OpenAsync(browser, "administrator", "/newsroom/overview");
         var page = tab.Page;
@@ -49,7 +51,7 @@ public sealed class NewsroomOverviewTests
         await Expect(page.Locator("#reads dd")).ToHaveTextAsync(["1", "1", "0"]);
 
         await page.GotoAsync("/newsroom/overview");
-        await browser.Site.Reader.GetStringAsync(await browser.Site.WaitForPathAsync(story.Id));
+        (await browser.Site.VisitAsync(path)).Dispose();
         await Expect(page.Locator("#recent dd")).ToHaveTextAsync(["2", "2"]);
 
         await page.SetViewportSizeAsync(1366, 660);

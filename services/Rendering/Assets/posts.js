@@ -7,7 +7,9 @@
   const pinned = /** @type {HTMLElement} */ (section.querySelector('[data-pinned]'));
   const list = /** @type {HTMLElement} */ (section.querySelector('[data-posts]'));
   const [headline, newest, keyEvents, pagination] = ['main h1', '.newest-post', '.key-events', '[data-posts] + *'];
-  const [standfirst, dates, keyPoints, notes] = ['main .standfirst', 'main header .meta', 'main .points', '#notes'];
+  // The cards of other stories have these classes too.
+  const [standfirst, dates] = ['.standfirst', '.meta'].map(part => `article:has(.posts) > header ${part}`);
+  const [keyPoints, notes] = ['main .points', '#notes'];
   const summary = '.body:has(~ .posts) > *';
   const longestPause = 30e3;
 
@@ -157,11 +159,17 @@
       section.hidden = top.length + rest.length === 0;
       replacePart(keyEvents, events?.querySelector('li') ? events : null, part => section.prepend(part));
       replacePart(pagination, page.querySelector(pagination), part => list.after(part));
-      replaceStory(page);
     });
     document.title = page.title;
     showNotice();
     dispatchEvent(new Event('times'));
+    // In a later frame: if both changed in one, the browser would count the list as shifted, although no post moves.
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() => {
+        keepPlace(() => replaceStory(page));
+        dispatchEvent(new Event('times'));
+      }),
+    );
   }
 
   /** @param {Document} page */
