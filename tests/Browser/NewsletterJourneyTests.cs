@@ -68,7 +68,7 @@ public sealed class NewsletterJourneyTests : IAsyncLifetime
 
         await desk.Page.GotoAsync("/newsroom/drafts/" + await desk.Person.CreateDraftAsync("The ferry is back"));
         await desk.Page.Locator("#open-publish").ClickAndWaitAsync();
-        await desk.Page.GetByLabel("Also send by mail").SelectOptionAsync("Morning Tide");
+        await desk.Page.GetByLabel("Also send by mail").SelectOptionAsync("Morning Tide · Subscribers: 1");
         await desk.CheckAsync("publish-and-mail");
         await desk.Page.Locator("#publish button.primary").ClickAndWaitAsync();
         var mail = await mailpit.WaitForAsync(Address, "The ferry is back");

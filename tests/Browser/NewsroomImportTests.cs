@@ -75,8 +75,9 @@ public sealed class NewsroomImportTests
         }
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Start the import" }).ClickAndWaitAsync();
-        await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("added: 4");
-        await Expect(page.GetByText("The import is complete.")).ToContainTextAsync("Media files stored: 2");
+        var outcome = page.GetByText("media files are missing: 1");
+        await Expect(outcome).ToContainTextAsync("added: 4");
+        await Expect(outcome).ToContainTextAsync("Media files stored: 2");
         await tab.CheckAsync("import-done");
         Assert.Contains("absent.webp is missing", await tab.Person.GetPageAsync(page.Url + "/report"));
         Assert.Contains("Started an import", await tab.Person.GetPageAsync("/newsroom/audit"));

@@ -159,7 +159,7 @@ public sealed class NewsroomWeekTests(BrowserFixture browser) : IClassFixture<Br
         await PressAsync("Publish");
         await Page.Locator("#publish form").WaitForAsync();
         await CheckAsync("week-publish");
-        await Page.GetByLabel("Publish anyway").CheckAsync();
+        await Expect(Page.GetByLabel("Publish anyway")).ToHaveCountAsync(0);
         await PressAsync("Publish now");
         var url = await ReadPublishedUrlAsync();
         await Page.ReloadAsync();

@@ -24,7 +24,8 @@ public sealed class SettingsFrameTests(SettingsFrameTests.EmptySite fixture)
             language: language
         );
         var page = tab.Page;
-        var urls = await page.Locator("#settings-subjects a")
+        // The status is a part of the overview.
+        var urls = await page.Locator("#settings-subjects a:not([href$='#health'])")
             .EvaluateAllAsync<string[]>("links => links.map(link => link.pathname)");
         Assert.True(urls.Length > 30);
         int[] widths = Screenshots.AreRequested ? [1280, 390] : [width];

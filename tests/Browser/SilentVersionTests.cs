@@ -7,15 +7,18 @@ namespace Broadsheet.Tests.Browser;
 /// <summary>An open page that has missed events compares itself with the current page.</summary>
 public sealed class SilentVersionTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
-    // Stands in for the event stream and for the current page. The script calls showPosts just before it decides.
+    // Stands in for the event stream and for the current page. The script decides as soon as it has the text.
     private const string Reconnect = """
         isUpdated => new Promise((done, fail) => {
           setTimeout(fail, 60000);
           const next = document.documentElement.cloneNode(true), data = next.querySelector('script[data-live]').dataset;
           data.version++;
           if (isUpdated) data.time++;
-          window.fetch = async () => new Response(next.outerHTML);
-          window.showPosts = () => setTimeout(done);
+          const text = async () => {
+            setTimeout(done);
+            return next.outerHTML;
+          };
+          window.fetch = async () => ({ status: 200, text });
           window.EventSource = class extends EventTarget {
             constructor() { super(); setTimeout(() => this.dispatchEvent(new MessageEvent('sync'))); }
             close() {}
