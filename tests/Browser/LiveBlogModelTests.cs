@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Broadsheet.Tests.Browser;
 
-/// <summary>After any sequence of changes, an open live blog equals a fresh one, apart from posts behind its notice.</summary>
+/// <summary>After any changes, an open live blog equals a fresh one, apart from posts behind its notice.</summary>
 public sealed class LiveBlogModelTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private const string Describe = """
@@ -20,7 +20,8 @@ public sealed class LiveBlogModelTests(BrowserFixture browser) : IClassFixture<B
             list(page, place + ' .post', post => post).filter(post => !waiting.includes(post.id))
               .map(post => `${post.id} ${post.className} ${words(post)}`);
           const read = page => JSON.stringify([
-            page.title, list(page, 'main :is(h1, header .standfirst, .story > .body > p, #notes span)', one => one.textContent),
+            page.title,
+            list(page, 'main :is(h1, header .standfirst, .story > .body > p, #notes span)', one => one.textContent),
             list(page, 'main header .meta time', time => time.dateTime),
             posts(page, '[data-pinned]'), posts(page, '[data-posts]'),
             list(page, '.key-events li a', link => link).filter(link => !waiting.some(id => link.href.endsWith(id)))

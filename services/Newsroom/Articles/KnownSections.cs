@@ -28,7 +28,10 @@ internal sealed class KnownSections(IngestionClient api, IOptions<SiteOptions> s
                 == StatusCodes.Status404NotFound;
     }
 
-    /// <summary>The names of each section, the outermost first.</summary>
+    /// <summary>
+    /// The names of each section, the outermost first. Only the API knows those that nothing but articles name. An
+    /// outage is not caught, because even a configured section's name may be the beginning of another.
+    /// </summary>
     public async Task<List<string[]>> ListAsync()
     {
         var used = await api.Terms(TermKind.Section).ListAsync(MaxSections);

@@ -115,8 +115,6 @@ internal sealed class CalendarPages(
         return FirstSection.FindNames(isShared ? assignee! : actor, site.Value);
     }
 
-    // Only the API knows the sections that nothing but articles name. So an outage is not caught: even the name of a
-    // configured section may be the beginning of another.
     private IResult Reject(Problem problem) =>
         PageResults.RenderForm<CalendarPage>(new { Query = query }, problem with { Field = null });
 

@@ -205,7 +205,8 @@ public abstract class ReferenceTests(TestSite site)
             ]
         );
         var links =
-            $"<p>See <a href=\"{document["url"]}\">the declaration</a> too.</p><p><a href=\"{document["url"]}\">Download</a></p>";
+            $"<p>See <a href=\"{document["url"]}\">the declaration</a> too.</p>"
+            + $"<p><a href=\"{document["url"]}\">Download</a></p>";
         await story.PostAsync(
             new
             {
