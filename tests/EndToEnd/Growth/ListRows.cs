@@ -120,7 +120,7 @@ internal sealed class ListRows(
 
     private async Task AddAudienceAsync(int number, TestStory story)
     {
-        await site.GetTextAsync((await story.SendAsync("GET"))["path"]!);
+        (await site.VisitAsync((await story.SendAsync("GET"))["path"]!)).Dispose();
         // It waits for its time, so its recipients would have to be counted.
         Assert.Equal(302, await newsletter.OrderAsync(story, ("time", $"{site.Now.Year + 1}-06-01T10:00")));
         var memberId = (await SendAsync("POST /api/members", new { email = $"member{number}@members.example" }))["id"];
