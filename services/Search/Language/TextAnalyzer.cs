@@ -231,12 +231,15 @@ internal static class TextAnalyzer
     private static Analyzer CreateEnglishAnalyzer()
     {
         var stopWords = EnglishStopWords();
+        // Porter takes it for the plural of "new", which would then find the whole section News.
+        var unstemmed = StopFilter.MakeStopSet(Release, "news");
         return Analyzer.NewAnonymous(
             (_, reader) =>
             {
                 var words = new StandardTokenizer(Release, reader);
                 TokenStream terms = new LowerCaseFilter(Release, new EnglishPossessiveFilter(Release, words));
                 terms = new EnglishSpellingFilter(new StopFilter(Release, terms, stopWords));
+                terms = new SetKeywordMarkerFilter(terms, unstemmed);
                 return new TokenStreamComponents(words, new PorterStemFilter(terms));
             }
         );

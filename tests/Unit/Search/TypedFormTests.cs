@@ -33,6 +33,7 @@ public abstract class TypedFormTests(Engine engine, TypedFormTests.Articles arti
     // These must stay apart.
     [InlineData("COP28", "earlier")]
     [InlineData("COP 28", "earlier")]
+    [InlineData("new", "clock")]
     [InlineData("poet", "poet")]
     [InlineData("pot", "pot")]
     [InlineData("Muller", "umlaut")]
@@ -95,7 +96,7 @@ public abstract class TypedFormTests(Engine engine, TypedFormTests.Articles arti
                 {
                     ("joined", "COP29 ends, and the ward for COVID19 closes"),
                     ("apart", "COP 29 begins without rules for Covid-19"),
-                    ("earlier", "COP28 is remembered"),
+                    ("earlier", "COP28 is old news"),
                     ("road", "The M25 is closed"),
                     ("possessive", "Queen’s Park reopens"),
                     ("club", "Queens Park Rangers win"),
@@ -107,7 +108,7 @@ public abstract class TypedFormTests(Engine engine, TypedFormTests.Articles arti
                     ("digraph", "Mueller scores twice"),
                     ("poet", "A poet and a rose"),
                     ("pot", "Ros saw the cat eat from the pot"),
-                    ("clock", "I’ll wind the clock for the cat’s sake"),
+                    ("clock", "I’ll wind the new clock for the cat’s sake"),
                 }
                 select TestIndex.Article(article.Item1, article.Item2, language: "en"),
             ]);
