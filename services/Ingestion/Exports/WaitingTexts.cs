@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json.Nodes;
 using Broadsheet.Clients.Newsroom;
+using Broadsheet.Clients.Storage;
 using Broadsheet.Contracts;
 using Broadsheet.Formats.Articles;
 using Broadsheet.Hosting;
@@ -19,6 +20,7 @@ namespace Broadsheet.Ingestion.Exports;
 internal sealed class WaitingTexts(
     DocumentCollection<ReviewItem> reviews,
     NewsroomClient newsroom,
+    StorageClient storage,
     IOptions<SiteOptions> site,
     IOptions<IngestionOptions> options,
     IConfiguration configuration,
@@ -39,11 +41,10 @@ internal sealed class WaitingTexts(
         for (var items = await ListItemsAsync(""); items is [.., var last]; items = await ListItemsAsync(last.Id))
             // An item that only asks for a kill is no story.
             foreach (var item in items.Where(item => item is { Pending: not null, Candidates: null }))
-                yield return new(
-                    item.Pending!.Article.Headline,
-                    item.Pending.Article,
-                    "a draft, because it waits for review."
-                );
+                yield return await IsKilledAsync(item.Id)
+                || await IsKilledAsync(item.Pending!.Article.TranslationOf?.Id)
+                    ? LeaveOut(item.Id)
+                    : new(item.Pending.Article.Headline, item.Pending.Article, "a draft, because it waits for review.");
         if (!configuration.HasNewsroom())
             yield break;
         for (
@@ -52,7 +53,17 @@ internal sealed class WaitingTexts(
             drafts = await ListDraftsAsync(last.Id)
         )
             foreach (var draft in drafts)
-                yield return Read(draft);
+                yield return await IsKilledAsync(
+                    (JsonNode.Parse(draft.Article)!["translationOf"] as JsonObject)?["id"]?.ToString()
+                )
+                    ? LeaveOut(draft.Id)
+                    : Read(draft);
+
+        // A translation begins as a copy of its original's text.
+        async Task<bool> IsKilledAsync(string? id) =>
+            id is not null && (await storage.FindStateAsync(id, cancellation)).Value?.Article.Kill is not null;
+
+        static WaitingText LeaveOut(string id) => new(id, null, "left out, because its story was killed.");
 
         Task<IReadOnlyList<ReviewItem>> ListItemsAsync(string after) =>
             reviews.ListAsync(

@@ -14,6 +14,7 @@ namespace Broadsheet.Ingestion.Imports;
 internal sealed class DryRun(
     ImportStore store,
     ExposureFinder exposures,
+    ClosedPostFiles closedFiles,
     PagePlacer placer,
     ListImporter lists,
     PostImporter posts,
@@ -51,6 +52,8 @@ internal sealed class DryRun(
         for (var number = 0; number < job.Batches; number++)
         {
             var batch = await ReleaseHarmlessAsync(job, number, lease.Token);
+            if (job.IsRetry)
+                await closedFiles.MarkAsync(job.Id, batch.Posts, lease.Token);
             summary.Add(batch, job.Order.HarmlessNames);
             articleIds.UnionWith(
                 batch.Posts.Where(post => !post.IsPage() && !post.IsDraft()).Select(post => post.Article.Id)

@@ -50,6 +50,9 @@ internal sealed record ImportMedium(string Id, string Url, IReadOnlyList<string>
     /// <summary>Whether the site has taken the picture down, so that posts must not show it at all.</summary>
     public bool IsKilled { get; init; }
 
+    /// <summary>Whether it must not be fetched, see <see cref="ClosedPostFiles"/>.</summary>
+    public bool IsWithheld { get; init; }
+
     public static string GetKey(string url) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(url)), 0, 12);
 

@@ -35,6 +35,7 @@ internal static class ImportRegistration
             .AddScoped<DryRun>()
             .AddScoped<OldUrlChecker>()
             .AddScoped<ExposureFinder>()
+            .AddTransient<ClosedPostFiles>()
             .AddScoped<OmissionReporter>()
             .AddScoped<ImportRun>()
             .AddScoped<ImportPace>()

@@ -47,6 +47,8 @@ internal sealed class MediaDownloader(Fetcher fetcher, MediaKeeper keeper) : IDi
         file = await keeper.FindEarlierAsync(file, cancellation);
         if (file.Stored is not null || file.IsKilled)
             return file;
+        if (file.IsWithheld)
+            return file with { Error = "It is not fetched while its post is not public on this site." };
         if (!downloads)
             return file with { Error = file.Error ?? "It is not among the files that were given." };
         if (file.IsPicture())

@@ -56,6 +56,20 @@ public sealed class SiteExportTests(MemberSite site) : MemberTestBase(site), ICl
     }
 
     [Fact]
+    public async Task The_draft_of_a_killed_story_s_translation_is_left_out()
+    {
+        var story = new TestStory(Site);
+        await story.PostAsync();
+        await story.ReadAsync();
+        var article = story.Create(new { language = "es", translationOf = new { id = story.Id, version = 1 } });
+        await Broadsheet.Tests.EndToEnd.Desk.TestDraft.CreateAsync(Site, new { article });
+
+        await story.SendAsync("POST /kill", new { reason = "Wrong" });
+
+        Assert.Empty((await DownloadAsync(Site)).Search(story.Body));
+    }
+
+    [Fact]
     public async Task Drafts_and_items_in_review_become_drafts()
     {
         var (written, held) = (new TestStory(Site), new TestStory(Site));

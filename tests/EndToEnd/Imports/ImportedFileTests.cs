@@ -44,6 +44,43 @@ public sealed class ImportedFileTests(OneProcessSite site)
         Assert.Equal("404", await site.AskAsync(closed));
     }
 
+    [Theory]
+    [InlineData("kill")]
+    [InlineData("erase")]
+    [InlineData("unpublish")]
+    [InlineData("restrict")]
+    public async Task A_second_fetch_leaves_out_the_files_of_a_post_that_was_closed_here(string act)
+    {
+        await site.CallAsync(200, "PATCH /api/site/settings", new { accounts = true });
+        var (closed, open) = (Export.GetUploadPath("closed.pdf"), Export.GetUploadPath("open.pdf"));
+        isFaulty = true;
+        var id = await site.ImportAsync(
+            Export.WordPress(
+                Export.Post(1, "Closed", $"<a href='{closed}'>Papers</a>"),
+                Export.Post(2, "Open", $"<a href='{open}'>Audit</a>")
+            )
+        );
+        var article = "/api/articles/" + (await site.WaitForTargetAsync(Export.GetPermalink(1)))[^16..];
+        if (act is "kill" or "erase")
+            await site.CallAsync(202, $"POST {article}/kill", new { reason = "Wrong" });
+        else
+            await site.CallAsync(
+                200,
+                "PATCH " + article,
+                act == "restrict" ? """{"restrictedTo":"members"}""" : """{"status":"Withdrawn"}"""
+            );
+        await site.SettleAsync();
+        if (act == "erase")
+            await site.CallAsync(200, $"POST {article}/erase");
+
+        isFaulty = false;
+        await site.CallAsync(200, $"POST /api/imports/{id}/retry");
+
+        Assert.Equal(1, (await site.WaitForImportAsync(id)).Counts.MediaStored);
+        Assert.StartsWith("/media/", await site.WaitForTargetAsync(open));
+        Assert.Equal("404", await site.AskAsync(closed));
+    }
+
     [Fact]
     public async Task A_held_post_that_was_released_before_its_picture_came_gets_it_and_keeps_its_readers()
     {
